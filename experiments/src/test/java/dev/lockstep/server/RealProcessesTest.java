@@ -113,6 +113,17 @@ final class RealProcessesTest {
                 .doesNotContain("add --crash-as-kill");
     }
 
+    @Test
+    @Tag("slow")
+    void theLiveHeapOfAServerIsProbedUnlessTheLeakCheckIsOff() throws IOException {
+        String threshold = "--threshold=process.max.live_heap_mib<500";
+
+        assertThat(real(0, threshold, "--set=options.finalReads=4s")).containsPattern("live heap +[\\d.]+ MiB");
+        assertThat(real(2, threshold, "--no-leak-check")).contains("remove --no-leak-check");
+        assertThat(real(2, "--threshold=process.node1.live_heap_mib<500")).contains("only for servers");
+        assertThat(real(2, "--threshold=resources.lock_waits_per_second<1")).contains("--in-process");
+    }
+
     private String real(int exitCode, String... options) throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);

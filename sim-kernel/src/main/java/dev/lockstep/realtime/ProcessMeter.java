@@ -3,8 +3,11 @@ package dev.lockstep.realtime;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.node.Internal;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -24,16 +27,29 @@ public final class ProcessMeter {
      */
     public record Reading(Map<ResourceFigure, Double> totals, Map<ResourceFigure, Double> levels) {}
 
+    /**
+     * The live heap of a process. Times are values of {@link System#nanoTime}.
+     *
+     * @param startedNanos when the process started
+     * @param tookNanos how long the probe took
+     * @param bytesByClass the sizes of the classes that take most
+     */
+    public record Histogram(
+            long startedNanos, long atNanos, long tookNanos, long bytes, Map<String, Long> bytesByClass) {}
+
+    private final List<Histogram> histograms = new ArrayList<>();
     private final Map<ResourceFigure, Double> earlier = new EnumMap<>(ResourceFigure.class);
     private final Map<ResourceFigure, Double> totals = new EnumMap<>(ResourceFigure.class);
     private final Map<ResourceFigure, Double> levels = new EnumMap<>(ResourceFigure.class);
     private final SortedMap<Long, Long> pauses = new TreeMap<>();
     private @Nullable ProcessHandle process;
     private @Nullable SystemMeter system;
+    private long startedNanos;
 
     /** Begins to measure a new process. */
     public synchronized void started(ProcessHandle started) {
         process = started;
+        startedNanos = System.nanoTime();
         system = new SystemMeter(started.pid());
         totals.put(ResourceFigure.PAUSED, 0.0);
         totals.put(ResourceFigure.COLLECTIONS, 0.0);
@@ -45,6 +61,24 @@ public final class ProcessMeter {
         totals.forEach((figure, total) -> earlier.merge(figure, total, Double::sum));
         totals.clear();
         levels.clear();
+    }
+
+    /** Accepts a probe of the live heap, and excludes its CPU time from the counters. */
+    public synchronized void probed(long tookNanos, long cpuNanos, long bytes, Map<String, Long> bytesByClass) {
+        histograms.add(new Histogram(startedNanos, System.nanoTime(), tookNanos, bytes, bytesByClass));
+        earlier.merge(ResourceFigure.PROCESS_CPU, -cpuNanos / NANOS_PER_SECOND, Double::sum);
+    }
+
+    /** Returns the probes of all processes so far, in order. */
+    public synchronized List<Histogram> histograms() {
+        return List.copyOf(histograms);
+    }
+
+    /** Returns the latest probe if it arrived after a value of {@link System#nanoTime}. */
+    public synchronized Optional<Histogram> histogramSince(long nanos) {
+        return histograms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(histograms.get(histograms.size() - 1)).filter(latest -> latest.atNanos - nanos >= 0);
     }
 
     /** Accepts the values of the process's MXBeans. A negative allocation is unknown. */

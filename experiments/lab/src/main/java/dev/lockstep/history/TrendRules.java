@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
 import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,11 @@ final class TrendRules {
         Double then = before.means().get(name);
         Double today = now.means().get(name);
         if (then == null || today == null) {
+            return;
+        }
+        if (ResourceNoise.of(name, before.means(), now.means())
+                .filter(noise -> !noise.isCertainlyExceeded(then, today))
+                .isPresent()) {
             return;
         }
         Grader.Rating rating = Grader.rate(measure, then, today, TOLERANCE);

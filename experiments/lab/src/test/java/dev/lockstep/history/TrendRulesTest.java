@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.sweep.RunFigures;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,14 @@ class TrendRulesTest {
         assertThat(ofOne(Map.of(TrendRules.ERROR_SHARE, 0.011)))
                 .extracting(TrendAlert::rule)
                 .containsExactly(TrendAlert.Rule.ERRORS);
+    }
+
+    @Test
+    void aResourceIsWorseOnlyBeyondItsNoise() {
+        assertThat(alerts(ResourceValues.LONGEST_PAUSE, 0, 30)).isEmpty();
+        assertThat(alerts(ResourceValues.REPLICAS_ALLOCATED, 1000, 2000))
+                .extracting(TrendAlert::rule)
+                .containsExactly(TrendAlert.Rule.WORSE);
     }
 
     private static List<TrendAlert> alerts(String measure, double before, double now) {

@@ -150,7 +150,10 @@ public final class BaselineReport {
         long same = cases.stream()
                 .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
                 .count();
-        return same + " of " + cases.size() + " cases have unchanged fingerprints; " + outcome();
+        long simulated = cases.stream().filter(one -> !one.real()).count();
+        return simulated == 0
+                ? outcome()
+                : same + " of " + simulated + " cases have unchanged fingerprints; " + outcome();
     }
 
     private Facts notes() {
@@ -165,6 +168,10 @@ public final class BaselineReport {
                             + " times as long as when the baseline was measured;\n"
                             + "median over JVMs, bootstrap confidence interval;"
                             + " p: exact Mann-Whitney test, Bonferroni-corrected"));
+        }
+        if (cases.stream().anyMatch(CaseComparison::real)) {
+            notes.add(new Fact(
+                    "real", "a resource is WORSE only if its mean and its best run rose by more than its noise"));
         }
         addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
         addNote(notes, MetricNote.Kind.REDEFINED, "redefined", "not compared until the baseline is saved again");
@@ -228,6 +235,8 @@ public final class BaselineReport {
     private static String behaviour(CaseComparison one) {
         if (one.seeds() == 0) {
             return "not run";
+        } else if (one.real()) {
+            return "real: resources only";
         }
         return one.same() == one.seeds()
                 ? "unchanged"

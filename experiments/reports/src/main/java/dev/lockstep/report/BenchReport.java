@@ -16,6 +16,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.HeapUse;
@@ -27,7 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,11 +100,13 @@ public final class BenchReport {
             groups.forEach(group -> report.table(ScalingTable.of(group, result.cells(), spawning)));
             report.gap().prose(ScalingTable.LEGEND);
         }
+        report.section("Resources").table(resourceTable());
         report.section("Long runs").table(longRunTable());
         if (!recommendations.isEmpty()) {
             addRecommendations(report.section("Recommendations"));
         }
-        return report.gap().findings(Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded())));
+        report.gap().textOnly(leaks().stream().toList());
+        return report.findings(Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded())));
     }
 
     private void addRecommendations(Report report) {
@@ -123,9 +128,47 @@ public final class BenchReport {
         long missed = rows().stream()
                 .filter(index -> grades.grade(index) == Grade.MISSED)
                 .count();
+        if (missed == 0 && leaks().isPresent()) {
+            return new Verdict(Tone.WARNING, "every case meets its critical bounds, but " + leaks().get());
+        }
         return missed == 0
                 ? new Verdict(Tone.GOOD, "every case meets its critical bounds")
                 : new Verdict(Tone.BAD, missed + " of " + rows().size() + " cases MISSED their critical bounds");
+    }
+
+    private Optional<String> leaks() {
+        String names = rows().stream()
+                .filter(grades::leaks)
+                .map(index -> suite.cases().get(index).name())
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? Optional.empty() : Optional.of("MEMORY LEAKS in " + names);
+    }
+
+    /** Returns the means of the main resources of each case that ran on real threads or processes. */
+    private TextTable resourceTable() {
+        TextTable table = new TextTable()
+                .text("real case")
+                .figures(
+                        "CPU, us/op",
+                        "allocated, bytes/op",
+                        "live heap, MiB",
+                        "trend, MiB/min",
+                        "longest GC pause, ms",
+                        "threads");
+        for (int index : rows()) {
+            CellResult cell = result.cells().get(index);
+            if (suite.cases().get(index).runsInRealTime()) {
+                table.row(
+                        suite.cases().get(index).name(),
+                        text(cell, ResourceValues.REPLICAS_CPU, 1, "%,.1f", ""),
+                        text(cell, ResourceValues.REPLICAS_ALLOCATED, 1, "%,.0f", ""),
+                        text(cell, ResourceValues.LIVE_HEAP, 1, "%,.1f", ""),
+                        text(cell, ResourceValues.HEAP_TREND, 1, "%+,.1f", ""),
+                        text(cell, ResourceValues.LONGEST_PAUSE, 1, "%,.1f", ""),
+                        text(cell, ResourceValues.THREADS, 1, "%,.0f", ""));
+            }
+        }
+        return table;
     }
 
     /** Returns the report as the fields of a JSON object. */

@@ -47,7 +47,7 @@ public final class MetricReference {
         List<Metric> bench = Stream.concat(CommonMetrics.OF_HEAP.stream(), CommonMetrics.OF_SCALING.stream())
                 .toList();
         scopes.add(new Scope("bench", "Benchmark suites only", bench, List.of()));
-        scopes.add(new Scope("real", "Real threads only", ResourceMetrics.REGISTERED, List.of()));
+        scopes.add(new Scope("real", "Real threads and processes", ResourceMetrics.REGISTERED, List.of()));
         scopes.add(new Scope("history", "History trends only", CommonMetrics.OF_HISTORY, List.of()));
     }
 

@@ -7,22 +7,17 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.LeaseMeasure;
-import dev.lockstep.realtime.ResourceFigure;
-import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
-import dev.lockstep.realtime.ResourceUse.NodeUse;
-import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.scenario.Comparison;
-import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +37,7 @@ final class RealMetrics {
     private final Prediction prediction;
     private final RunResult virtual;
     private final @Nullable ResourceUse use;
+    private final Map<String, Double> resources;
     /** The time that threads waited for cores used by other processes, or null if it was negligible. */
     private final @Nullable Double runQueueWaitSeconds;
 
@@ -50,6 +46,7 @@ final class RealMetrics {
         this.prediction = comparison.virtual();
         this.virtual = prediction.result();
         this.use = real.resources();
+        this.resources = ResourceValues.of(real);
         this.runQueueWaitSeconds = use == null ? null : runQueueWaitSeconds(use);
     }
 
@@ -70,14 +67,14 @@ final class RealMetrics {
         addMeasure(table, "longest renewal, s", LeaseMeasure.LONGEST);
         add(table, "messages per operation", messagesPerOperation(real.asRunResult()), messagesPerOperation(virtual));
         add(table, "CPU of replicas per operation, us", realCpuMicros(), modeledCpuMicros());
-        add(table, "total CPU per operation, us", perOperation(processMicros(), measured()), simulatorCpuMicros());
+        add(table, "total CPU per operation, us", resources.get(ResourceValues.CPU), simulatorCpuMicros());
         add(table, "  of which JIT compiler, us", perOperation(compilerMicros(), measured()), null);
         add(
                 table,
                 "allocated by replicas per operation, bytes",
-                perOperation(replicas(ThreadUse::allocatedBytes), measured()),
+                resources.get(ResourceValues.REPLICAS_ALLOCATED),
                 null);
-        add(table, "total allocation per operation, bytes", perOperation(allBytes(), measured()), simulatorBytes());
+        add(table, "total allocation per operation, bytes", resources.get(ResourceValues.ALLOCATED), simulatorBytes());
         return table;
     }
 
@@ -86,11 +83,7 @@ final class RealMetrics {
         addMeasure(table, "longest outage, s", "longestDowntimeSeconds");
         addMeasure(table, "total outage, s", "downtimeSeconds");
         add(table, "CPU of servers per operation, us", realCpuMicros(), null);
-        add(
-                table,
-                "allocated by servers per operation, bytes",
-                perOperation(replicas(ThreadUse::allocatedBytes), measured()),
-                null);
+        add(table, "allocated by servers per operation, bytes", resources.get(ResourceValues.REPLICAS_ALLOCATED), null);
         return table;
     }
 
@@ -156,8 +149,7 @@ final class RealMetrics {
     /** Adds sentences on changes during the run: what rises with latency, heap growth and falling throughput. */
     private void addDrift(List<String> sentences) {
         sentences.add(LatencyCorrelation.of(real).text());
-        sentences.add(
-                real.ranOnProcesses() ? "No verdict on memory leaks: real processes are not probed." : leakVerdict());
+        sentences.addAll(new LeakText(real).sentences());
         Degradation degradation = real.degradation();
         if (runQueueWaitSeconds == null && degradation != null && degradation.throughputShare() > MIN_THROUGHPUT_DROP) {
             sentences.add(String.format(
@@ -165,27 +157,6 @@ final class RealMetrics {
                     "Throughput was %.0f %% lower in the last tenth of the run than in the first.",
                     100 * degradation.throughputShare()));
         }
-    }
-
-    private String leakVerdict() {
-        HeapGrowth growth = HeapGrowth.of(real).orElse(null);
-        if (growth == null) {
-            boolean isUnattributed = real.samples().stream()
-                    .map(ResourceSample::figures)
-                    .anyMatch(figures -> figures.containsKey(ResourceFigure.LIVE_HEAP)
-                            && !figures.containsKey(ResourceFigure.RETAINED_HEAP));
-            return "No verdict on memory leaks: "
-                    + (isUnattributed
-                            ? "the checks and stored data could not be measured, usually for lack of free heap."
-                            : "it requires 40 s of measurement, without --no-sampling or --no-leak-check.");
-        }
-        return String.format(
-                Locale.ROOT,
-                "The live heap changed by %+.2f ± %.2f MiB per minute: %s. That excludes checks, metrics and stored data, which changed by %+.2f.",
-                growth.mebibytesPerMinute(),
-                growth.error(),
-                growth.isCertain() ? "it is growing" : "no sign of a leak",
-                HeapGrowth.ofRetained(real));
     }
 
     private void addRatios(List<String> sentences) {
@@ -275,8 +246,7 @@ final class RealMetrics {
 
     @Nullable
     Double realCpuMicros() {
-        Double nanos = replicas(ThreadUse::cpuNanos);
-        return nanos == null ? null : perOperation(nanos / NANOS_PER_MICRO, measured());
+        return resources.get(ResourceValues.REPLICAS_CPU);
     }
 
     @Nullable
@@ -304,35 +274,6 @@ final class RealMetrics {
     private @Nullable Double simulatorBytes() {
         Long bytes = prediction.allocatedBytes();
         return bytes == null ? null : perOperation(bytes.doubleValue(), all(virtual.succeededPerSecond()));
-    }
-
-    private @Nullable Double allBytes() {
-        if (use == null) {
-            return null;
-        }
-        Double replicas = replicas(ThreadUse::allocatedBytes);
-        Long conductor = use.conductor().allocatedBytes();
-        Long network = use.network().allocatedBytes();
-        Long clients = use.clients() == null ? Long.valueOf(0) : use.clients().allocatedBytes();
-        return replicas == null || conductor == null || network == null || clients == null
-                ? null
-                : replicas + conductor + network + clients;
-    }
-
-    /** Returns the sum over all replicas, or null if any value is unknown. */
-    private @Nullable Double replicas(Function<ThreadUse, @Nullable Long> metric) {
-        if (use == null) {
-            return null;
-        }
-        double sum = 0;
-        for (NodeUse replica : use.replicas()) {
-            Long value = metric.apply(replica.use());
-            if (value == null) {
-                return null;
-            }
-            sum += value;
-        }
-        return sum;
     }
 
     private static double messages(Map<String, TrafficByKind> byKind) {

@@ -6,6 +6,7 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.protocol.Metric;
@@ -100,7 +101,7 @@ final class RunHeadlines {
                 .sorted(Comparator.comparing(metric ->
                         metric.direction() != Metric.Direction.HIGHER && metric.direction() != Metric.Direction.LOWER))
                 .map(Metric::name)
-                .filter(measured::contains);
+                .filter(name -> measured.contains(name) && !ResourceMetrics.isResource(name));
     }
 
     private static List<Block> block(Stream<Headlines.Item> candidates) {

@@ -18,11 +18,13 @@ import dev.lockstep.page.Series;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -46,7 +48,7 @@ final class TimeCharts {
             ResourceFigure.Unit.NUMBER,
             "Threads, files, connections and load",
             ResourceFigure.Unit.MICROS_PER_OPERATION,
-            "CPU per operation",
+            "CPU per operation, with the warm-up",
             ResourceFigure.Unit.BYTES_PER_OPERATION,
             "Bytes per operation",
             ResourceFigure.Unit.PER_OPERATION,
@@ -292,6 +294,20 @@ final class TimeCharts {
             }
         });
         return blocks;
+    }
+
+    /** Plots resources of one unit during the measurement, unless no sample has them. */
+    Optional<Chart> resource(String title, String axis, List<ResourceFigure> figures, RealResult real) {
+        // the costs of the warm-up would dwarf the rest
+        List<ResourceSample> samples = real.samples().stream()
+                .filter(sample -> sample.atNanos() / NANOS_PER_SECOND - 1 >= real.measuredFromSeconds())
+                .toList();
+        List<Series> series = figures.stream()
+                .map(figure -> series(figure, samples))
+                .filter(one -> !one.points().isEmpty())
+                .toList();
+        ChartAxis y = ChartAxis.linear(axis, figures.get(0).unit().text());
+        return series.isEmpty() ? Optional.empty() : Optional.of(new Chart(title, time, y, series, bands));
     }
 
     private Series series(ResourceFigure metric, List<ResourceSample> samples) {

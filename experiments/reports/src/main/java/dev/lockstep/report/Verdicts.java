@@ -25,8 +25,19 @@ final class Verdicts {
         return of(result.checks());
     }
 
-    /** Returns the verdict for a run on real threads or processes. One that was interrupted has not passed. */
+    /** Returns the verdict for a run on real threads or processes. It includes a certain leak. */
     static Verdict of(List<CheckResult> checks, RealResult real) {
+        Verdict verdict = ofChecks(checks, real);
+        return new LeakText(real)
+                .leak()
+                .map(leak -> new Verdict(
+                        verdict.tone() == Tone.BAD ? Tone.BAD : Tone.WARNING,
+                        verdict.text() + (verdict.tone() == Tone.GOOD ? ", but " : "; ") + leak))
+                .orElse(verdict);
+    }
+
+    /** A run that was interrupted has not passed. */
+    private static Verdict ofChecks(List<CheckResult> checks, RealResult real) {
         Verdict verdict = of(checks);
         return real.stopped().equals("STOPPED") && verdict.tone() != Tone.BAD
                 ? new Verdict(

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -64,6 +65,14 @@ public final class MetricRegistry {
                 .with(scenario.clients() == 0 ? List.of() : ofPhases(deployment))
                 .with(names.contains(NodeFailureMeasure.NAME) ? List.of(CommonMetrics.NODE_FAILURES) : List.of())
                 .withReported(names);
+    }
+
+    /** Returns the registry for the runs of a scenario on real threads or processes, which also measure resources. */
+    public static MetricRegistry ofReal(Scenario scenario) {
+        boolean hasProcesses = scenario.deployment().capabilities().hasProcesses();
+        return of(scenario)
+                .with(ResourceMetrics.REGISTERED)
+                .with(ProcessMetric.registered(hasProcesses ? scenario.cluster().size() : 0));
     }
 
     /**
@@ -158,7 +167,7 @@ public final class MetricRegistry {
     public MetricRegistry withReported(Collection<String> names) {
         return with(names.stream()
                 .filter(name -> !byName.containsKey(name))
-                .map(MetricRegistry::unregistered)
+                .map(name -> ResourceMetrics.find(name).orElseGet(() -> unregistered(name)))
                 .toList());
     }
 
@@ -252,6 +261,11 @@ public final class MetricRegistry {
     /** Returns the error message for an unknown name, with suggestions. */
     @Internal
     public String unknown(String name) {
+        String namespace = name.substring(0, name.indexOf('.') + 1);
+        if (ResourceMetrics.isResource(name)
+                && byName.keySet().stream().noneMatch(known -> known.startsWith(namespace))) {
+            return ResourceMetrics.measuredElsewhere(name);
+        }
         String fragment = name.toLowerCase(Locale.ROOT);
         List<String> containing = spellings().stream()
                 .filter(known ->

@@ -2,6 +2,8 @@ package dev.lockstep.metric;
 
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import java.util.OptionalDouble;
 
@@ -107,6 +109,24 @@ public final class Metrics {
     /** 99th percentile of the staleness of stale reads, in milliseconds. */
     public static final Metric STALENESS_P99 = common("stalenessP99Millis");
 
+    /** Measured CPU time of all replicas per operation, in microseconds. Only a {@link RealResult} has it. */
+    public static final Metric MEASURED_CPU_PER_OPERATION = resource(ResourceValues.REPLICAS_CPU);
+
+    /** Bytes that all replicas allocated per operation. Only a {@link RealResult} has it. */
+    public static final Metric ALLOCATION_PER_OPERATION = resource(ResourceValues.REPLICAS_ALLOCATED);
+
+    /** Peak live heap, in MiB. Only a {@link RealResult} has it. */
+    public static final Metric LIVE_HEAP = resource(ResourceValues.LIVE_HEAP);
+
+    /** Growth of the live heap, in MiB per minute. Only a {@link RealResult} has it; {@link HeapGrowth} has its error. */
+    public static final Metric HEAP_TREND = resource(ResourceValues.HEAP_TREND);
+
+    /** Longest GC pause, in milliseconds. Only a {@link RealResult} has it. */
+    public static final Metric LONGEST_GC_PAUSE = resource(ResourceValues.LONGEST_PAUSE);
+
+    /** Peak number of threads. Only a {@link RealResult} has it. */
+    public static final Metric THREADS = resource(ResourceValues.THREADS);
+
     private Metrics() {}
 
     /**
@@ -115,16 +135,32 @@ public final class Metrics {
      * @throws IllegalArgumentException if the protocol or the metric is unknown; the message suggests similar names
      */
     public static Metric of(String protocol, String name) {
-        return MetricRegistry.of(Protocols.named(protocol)).require(name);
+        return MetricRegistry.of(Protocols.named(protocol))
+                .with(ResourceMetrics.REGISTERED)
+                .require(name);
     }
 
     /**
      * Returns the value of a metric in a run, in the metric's unit. The result is empty, rather than zero, if the
      * metric was not measured.
+     *
+     * @throws IllegalArgumentException if the run was simulated and the metric is a resource of real runs
      */
     public static OptionalDouble value(RunResult result, Metric metric) {
         Number value = MetricValues.of(result).get(metric.name());
+        if (value == null) {
+            ResourceMetrics.requireMeasurable(metric.name(), result);
+        }
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value.doubleValue());
+    }
+
+    /** Like {@link #value(RunResult, Metric)}, for a run on real threads or processes. */
+    public static OptionalDouble value(RealResult result, Metric metric) {
+        return value(result.asRunResult(), metric);
+    }
+
+    private static Metric resource(String name) {
+        return ResourceMetrics.find(name).orElseThrow();
     }
 
     private static Metric common(String name) {

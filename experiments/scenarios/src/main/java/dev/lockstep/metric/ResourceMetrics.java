@@ -1,55 +1,163 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.realtime.ResourceFigure;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.scenario.ResourceMeans;
-import java.util.LinkedHashMap;
+import dev.lockstep.scenario.ProcessMetric;
+import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.scenario.RunResult;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** The I/O metrics of a run on real threads: the means of its resource samples after the warm-up. */
+/** Describes the metrics that only a run on real threads or processes has. {@link ResourceValues} computes them. */
 @Internal
 public final class ResourceMetrics {
+    private static final String NO_SUCCESS = "no operation succeeded";
+    private static final String NO_TREND = "less than 40 s were measured, or the leak check is off";
+    private static final String UNREPORTED = "sampling is off, or the host does not report it";
 
-    private static final String NO_SOCKETS = "the transport is not tcp";
+    /** These describe the load, the machine or Lockstep itself, and not what the protocol costs. */
+    private static final Set<ResourceFigure> NEUTRAL = EnumSet.of(
+            ResourceFigure.OTHERS_CPU,
+            ResourceFigure.WAITING_THREADS,
+            ResourceFigure.LOAD,
+            ResourceFigure.EVENTS,
+            ResourceFigure.CONNECTIONS,
+            ResourceFigure.COMPILER_CPU,
+            ResourceFigure.COMPILING,
+            ResourceFigure.OBSERVERS_CPU,
+            ResourceFigure.OPERATIONS);
 
-    public static final List<Metric> REGISTERED = List.of(
-            Metric.number(name(ResourceFigure.SOCKETS), "MiB per second written to sockets.")
-                    .lowerIsBetter()
-                    .absentWhen(NO_SOCKETS),
-            Metric.number(name(ResourceFigure.RECEIVED), "MiB per second received from sockets.")
-                    .lowerIsBetter()
-                    .absentWhen(NO_SOCKETS),
-            Metric.number(name(ResourceFigure.CONNECTIONS), "Open connections between nodes.")
-                    .neutral()
-                    .absentWhen(NO_SOCKETS),
-            Metric.number(name(ResourceFigure.WRITTEN), "MiB per second that the process wrote to disk.")
-                    .lowerIsBetter()
-                    .absentWhen("the system does not report it"),
+    private static final List<Metric> MAIN = List.of(
             Metric.number(
-                            name(ResourceFigure.DISK_READ),
-                            "MiB per second that the process read from disk, without the page cache.")
+                            ResourceValues.REPLICAS_CPU,
+                            "Microseconds of CPU time of all replicas per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen("the system does not report it"),
-            Metric.millis(
-                            name(ResourceFigure.SYNC_LATENCY),
-                            "Time until a replica's sync is durable, averaged over the seconds.")
+                    .absentWhen(NO_SUCCESS + ", or the threads are virtual"),
+            Metric.number(ResourceValues.CPU, "The same for the whole JVM. On real processes, for all servers.")
                     .lowerIsBetter()
-                    .absentWhen("no replica synced"));
+                    .absentWhen(NO_SUCCESS),
+            Metric.of(
+                            ResourceValues.REPLICAS_ALLOCATED,
+                            Metric.Unit.BYTES,
+                            "Heap allocation of all replicas per successful operation.")
+                    .lowerIsBetter()
+                    .absentWhen(NO_SUCCESS + ", or the threads are virtual"),
+            Metric.of(
+                            ResourceValues.ALLOCATED,
+                            Metric.Unit.BYTES,
+                            "The same for all threads of the run. On real processes, for all servers.")
+                    .lowerIsBetter()
+                    .absentWhen(NO_SUCCESS),
+            Metric.number(
+                            ResourceValues.LIVE_HEAP,
+                            "Peak MiB of heap after a forced collection, including Lockstep's own state. On real processes, the sum of the servers' peaks.")
+                    .lowerIsBetter()
+                    .absentWhen("no collection was forced"),
+            Metric.number(
+                            ResourceValues.HEAP_TREND,
+                            "MiB per minute by which the live heap grows. On real processes, in the server that grows most.")
+                    .lowerIsBetter()
+                    .absentWhen(NO_TREND),
+            Metric.number(
+                            ResourceValues.HEAP_TREND_ERROR,
+                            "MiB per minute of that growth that may be noise: the smallest leak that the run could have seen.")
+                    .neutral()
+                    .absentWhen(NO_TREND),
+            Metric.count(ResourceValues.PAUSES, "Stop-the-world GC pauses.")
+                    .lowerIsBetter()
+                    .absentWhen(UNREPORTED),
+            Metric.millis(ResourceValues.PAUSED, "Total time in those pauses.")
+                    .lowerIsBetter()
+                    .absentWhen("the JVM does not report it"),
+            Metric.millis(ResourceValues.LONGEST_PAUSE, "The longest of them.")
+                    .lowerIsBetter()
+                    .absentWhen(UNREPORTED),
+            Metric.count(
+                            ResourceValues.THREADS,
+                            "Peak number of Java threads. On real processes, of all servers together.")
+                    .lowerIsBetter()
+                    .absentWhen("there is no sample"));
+
+    /** The main metrics, followed by the mean of each other sampled resource. */
+    public static final List<Metric> REGISTERED = Stream.concat(
+                    MAIN.stream(),
+                    Stream.of(ResourceFigure.values())
+                            .map(ResourceMetrics::meanOf)
+                            .filter(mean ->
+                                    MAIN.stream().noneMatch(main -> main.name().equals(mean.name()))))
+            .toList();
 
     private ResourceMetrics() {}
 
-    /** Returns the metric name of a resource's mean. */
-    public static String name(ResourceFigure figure) {
-        return "resources." + figure.column();
+    /** Returns whether a name is in the namespace of the resources of real runs. */
+    public static boolean isResource(String name) {
+        return name.startsWith(ResourceValues.PREFIX) || name.startsWith("process.");
     }
 
-    /** Returns the mean of each resource that was measured, registered or not, by metric name. */
-    public static Map<String, Double> of(RealResult result) {
-        Map<String, Double> values = new LinkedHashMap<>();
-        ResourceMeans.of(result).forEach((figure, mean) -> values.put(name(figure), mean));
-        return values;
+    /** Returns the registered metric with this name. */
+    public static Optional<Metric> find(String name) {
+        return REGISTERED.stream().filter(metric -> metric.name().equals(name)).findFirst();
+    }
+
+    /** Returns the sampled resource whose mean has this name. */
+    public static Optional<ResourceFigure> figure(String name) {
+        return Stream.of(ResourceFigure.values())
+                .filter(figure -> ResourceValues.name(figure).equals(name))
+                .findFirst();
+    }
+
+    /** Returns the name of the metric that has the error of a heap trend, or empty for any other metric. */
+    public static Optional<String> errorOf(String name) {
+        return isResource(name) && name.endsWith(".heap_trend_mib_per_minute")
+                ? Optional.of(name.replace(".heap_trend_", ".heap_trend_error_"))
+                : Optional.empty();
+    }
+
+    /** Returns the message for a resource that is requested of a run that does not measure it. */
+    public static String measuredElsewhere(String name) {
+        return name + " is measured only by 'lockstep real'"
+                + (name.startsWith(ResourceValues.PREFIX) ? "" : " with protocol server and without --in-process")
+                + ", by a suite's case with 'real: true', and by RealRun in Java";
+    }
+
+    /**
+     * Rejects a request for a resource of a simulated run.
+     *
+     * @throws InvalidInputException if the metric is a resource, and the run has a fingerprint, which real runs lack
+     */
+    public static void requireMeasurable(String name, RunResult result) {
+        if ((find(name).isPresent() || ProcessMetric.named(name).isPresent())
+                && !result.fingerprint().isEmpty()) {
+            throw new InvalidInputException("the metric " + measuredElsewhere(name));
+        }
+    }
+
+    private static Metric meanOf(ResourceFigure figure) {
+        Metric.Unit unit = switch (figure.unit()) {
+            case MILLIS -> Metric.Unit.MILLIS;
+            case BYTES_PER_OPERATION -> Metric.Unit.BYTES;
+            case PER_SECOND -> Metric.Unit.PER_SECOND;
+            default -> Metric.Unit.NUMBER;
+        };
+        String symbol = figure.unit().text();
+        String definition = "Mean of the samples: " + figure.label() + (symbol.isEmpty() ? "" : ", in " + symbol) + ".";
+        Metric metric = Metric.of(ResourceValues.name(figure), unit, definition).absentWhen(absence(figure));
+        return NEUTRAL.contains(figure) ? metric.neutral() : metric.lowerIsBetter();
+    }
+
+    private static String absence(ResourceFigure figure) {
+        return switch (figure) {
+            case SOCKETS, RECEIVED, CONNECTIONS, OPERATION_SOCKETS -> "no sockets are used";
+            case FSYNCS, OPERATION_FSYNCS -> "storage is not in files";
+            case SYNC_LATENCY -> "no replica synced";
+            case LIVE_HEAP, RETAINED_HEAP -> NO_TREND;
+            case HEAP_AFTER_COLLECTION -> "there was no collection";
+            default -> "no sample has it";
+        };
     }
 }

@@ -6,13 +6,17 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
- * The trend of the live heap in a run on real threads. It excludes the memory that grows by design: checks, metrics,
+ * The trend of the live heap in a run on real threads or processes. On threads, it excludes the memory that grows by design: checks, metrics,
  * the nodes' storage and the workload's data. The trend is a linear regression over the last three quarters of the
  * measurement.
  *
@@ -23,6 +27,16 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
  */
 public record HeapGrowth(double mebibytesPerMinute, double error, int collections) {
 
+    /** The shortest measurement in which the heap is probed. */
+    @Internal
+    public static final int MIN_SECONDS = 40;
+
+    /** The time from the start of the measurement to the first probe. */
+    @Internal
+    public static final int FIRST_PROBE_SECONDS = 10;
+
+    private static final double SHORTEST_INTERVAL_SECONDS = 5;
+    private static final double INTERVALS_PER_ELAPSED_TIME = 8;
     private static final double SECONDS_PER_MINUTE = 60;
 
     /** With fewer points, the confidence interval is too wide to be useful. */
@@ -47,9 +61,55 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
         }
     }
 
-    /** Returns the heap growth of a run, or empty if the run was too short or its heap was not probed. */
+    /**
+     * Returns the heap growth of a run, or empty if the run was too short or its heap was not probed. On real processes,
+     * it is that of the server that grows most, and empty unless every server has one.
+     */
     public static Optional<HeapGrowth> of(RealResult result) {
-        return of(result.samples(), result.measuredFromSeconds());
+        if (!result.ranOnProcesses()) {
+            return of(result.samples(), result.measuredFromSeconds());
+        }
+        List<Optional<HeapGrowth>> servers = ProcessMetric.heapGrowths(result);
+        return servers.contains(Optional.<HeapGrowth>empty())
+                ? Optional.empty()
+                : worst(servers.stream().flatMap(Optional::stream));
+    }
+
+    /** Returns whether a run has a certain leak. On real processes, one server suffices, even if others have no trend. */
+    public static boolean leaks(RealResult result) {
+        List<Optional<HeapGrowth>> heaps =
+                result.ranOnProcesses() ? ProcessMetric.heapGrowths(result) : List.of(of(result));
+        return heaps.stream().flatMap(Optional::stream).anyMatch(HeapGrowth::isCertain);
+    }
+
+    /** Returns the growth of a heap from which nothing is excluded, given its MiB by the seconds since measuring began. */
+    @Internal
+    public static Optional<HeapGrowth> ofSeries(SortedMap<Double, Double> mebibytes) {
+        List<Probe> probes = new ArrayList<>();
+        mebibytes.forEach((seconds, live) -> probes.add(new Probe(seconds / SECONDS_PER_MINUTE, live, 0)));
+        return trend(settled(probes));
+    }
+
+    /** Returns the growth that exceeds its error by most. */
+    @Internal
+    public static Optional<HeapGrowth> worst(Stream<HeapGrowth> growths) {
+        return growths.max(Comparator.comparingDouble(growth -> growth.mebibytesPerMinute - growth.error));
+    }
+
+    /** Returns the time of the probe that follows one at this time, since measuring began. */
+    @Internal
+    public static double nextProbeSeconds(double seconds) {
+        return seconds + Math.max(SHORTEST_INTERVAL_SECONDS, seconds / INTERVALS_PER_ELAPSED_TIME);
+    }
+
+    /** Returns the {@link #margin} of a measurement of this length without noise, or empty if it is too short. */
+    @Internal
+    public static Optional<Double> smallestLeakIn(double seconds) {
+        SortedMap<Double, Double> flat = new TreeMap<>();
+        for (double at = FIRST_PROBE_SECONDS; seconds >= MIN_SECONDS && at < seconds; at = nextProbeSeconds(at)) {
+            flat.put(at, 0.0);
+        }
+        return ofSeries(flat).map(HeapGrowth::margin);
     }
 
     /** Returns the slope of the memory that {@link #of} excludes, in MiB per minute; NaN without probes. */
@@ -60,7 +120,10 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
     }
 
     static Optional<HeapGrowth> of(List<ResourceSample> samples, double fromSeconds) {
-        List<Probe> probes = settled(samples, fromSeconds);
+        return trend(settled(samples, fromSeconds));
+    }
+
+    private static Optional<HeapGrowth> trend(List<Probe> probes) {
         int count = probes.size();
         if (count < MIN_PROBES) {
             return Optional.empty();
@@ -78,7 +141,18 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
      * Returns whether the growth is a leak: the slope exceeds the error plus the growth of the run's own time series.
      */
     public boolean isCertain() {
-        return mebibytesPerMinute - error > SERIES_MEBIBYTES_PER_MINUTE;
+        return mebibytesPerMinute > margin();
+    }
+
+    /** Returns the slope up to which growth is no certain leak: the smallest leak that the run could have seen. */
+    @Internal
+    public double margin() {
+        return error + SERIES_MEBIBYTES_PER_MINUTE;
+    }
+
+    /** Returns the growth that has this {@link #margin}. */
+    static HeapGrowth withMargin(double mebibytesPerMinute, double margin, int collections) {
+        return new HeapGrowth(mebibytesPerMinute, margin - SERIES_MEBIBYTES_PER_MINUTE, collections);
     }
 
     private static List<Probe> settled(List<ResourceSample> samples, double fromSeconds) {
@@ -91,6 +165,10 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
                 probes.add(new Probe(minutes, live, retained));
             }
         }
+        return settled(probes);
+    }
+
+    private static List<Probe> settled(List<Probe> probes) {
         double settledMinutes = probes.isEmpty() ? 0 : SETTLING_FRACTION * probes.get(probes.size() - 1).minutes;
         return probes.stream().filter(probe -> probe.minutes >= settledMinutes).toList();
     }

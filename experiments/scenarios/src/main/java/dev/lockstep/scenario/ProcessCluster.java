@@ -56,6 +56,9 @@ public interface ProcessCluster extends AutoCloseable {
 
     void setPaused(int node, boolean isPaused);
 
+    /** Requests the live heap of a process, which its meter receives later. A process that is down ignores it. */
+    void probeHeap(int node);
+
     /** Returns the meter of each node. */
     List<ProcessMeter> meters();
 

@@ -2,9 +2,14 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.realtime.ResourceUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What is measured for each process of a run on real processes. The values are among the result's metrics. */
 @Internal
@@ -17,7 +22,12 @@ public enum ProcessMetric {
     THREADS("threads", "threads", "Peak number of Java threads"),
     PAUSES("gc_pauses", "GC pauses", "Number of GC pauses"),
     PAUSED("gc_paused_ms", "total, ms", "Milliseconds in GC pauses"),
-    LONGEST_PAUSE("gc_longest_pause_ms", "max, ms", "Milliseconds of the longest GC pause");
+    LONGEST_PAUSE("gc_longest_pause_ms", "max, ms", "Milliseconds of the longest GC pause"),
+    LIVE_HEAP("live_heap_mib", "live heap, MiB", "Peak MiB of reachable objects"),
+    HEAP_TREND("heap_trend_mib_per_minute", "trend, MiB/min", "MiB per minute by which the live heap grows"),
+    HEAP_TREND_ERROR("heap_trend_error_mib_per_minute", "±", "MiB per minute of growth that may be noise"),
+    PROBES("heap_probes", "probes", "Number of probes to which the heap trend is fitted"),
+    LONGEST_PROBE("longest_probe_ms", "longest probe, ms", "Milliseconds of the longest probe of the heap");
 
     private final String suffix;
     private final String heading;
@@ -40,7 +50,50 @@ public enum ProcessMetric {
     }
 
     public String format(double value) {
-        return String.format(Locale.ROOT, this == CPU || this == CORES || this == ALLOCATED ? "%,.2f" : "%,.0f", value);
+        return String.format(Locale.ROOT, hasDecimals() ? "%,.2f" : "%,.0f", value);
+    }
+
+    private boolean hasDecimals() {
+        return this == CPU || this == CORES || this == ALLOCATED || (isProbed() && this != PROBES);
+    }
+
+    /** Returns whether the leak check measures this, which probes only the servers. */
+    public boolean isProbed() {
+        return compareTo(LIVE_HEAP) >= 0;
+    }
+
+    /** Returns whether this needs a measurement that is long enough for a heap trend. */
+    public boolean needsTrend() {
+        return isProbed() && this != LIVE_HEAP;
+    }
+
+    /** Returns the metric of any process that has this name. */
+    public static Optional<ProcessMetric> named(String name) {
+        return Stream.of(values())
+                .filter(metric -> name.startsWith("process.") && name.endsWith("." + metric.suffix))
+                .findFirst();
+    }
+
+    /** Returns what precedes a class name in the metrics that have the MiB by which a class grew in a leaking server. */
+    public static String growthPrefix(int node) {
+        return "process.node" + node + ".growth_mib.";
+    }
+
+    /** Returns the heap growth of each server, which is empty if it had too few probes. */
+    public static List<Optional<HeapGrowth>> heapGrowths(RealResult result) {
+        ResourceUse use = result.resources();
+        return IntStream.range(0, use == null ? 0 : use.replicas().size())
+                .mapToObj(node -> heapGrowth(result.measures(), node))
+                .toList();
+    }
+
+    private static Optional<HeapGrowth> heapGrowth(Map<String, Number> values, int node) {
+        Number slope = values.get(HEAP_TREND.of(node));
+        Number margin = values.get(HEAP_TREND_ERROR.of(node));
+        Number probes = values.get(PROBES.of(node));
+        return slope == null || margin == null || probes == null
+                ? Optional.empty()
+                : Optional.of(HeapGrowth.withMargin(slope.doubleValue(), margin.doubleValue(), probes.intValue()));
     }
 
     public String heading() {
@@ -63,8 +116,8 @@ public enum ProcessMetric {
     }
 
     private Metric described(String name, String subject) {
-        return Metric.number(name, meaning + ", " + subject + ".")
-                .lowerIsBetter()
-                .absentWhen("no real process was measured");
+        Metric metric = Metric.number(name, meaning + ", " + subject + ".")
+                .absentWhen(isProbed() ? "no server process was probed often enough" : "no real process was measured");
+        return compareTo(HEAP_TREND_ERROR) >= 0 ? metric.neutral() : metric.lowerIsBetter();
     }
 }

@@ -386,7 +386,7 @@ public record RealResult(
 
     /**
      * Converts this result to a {@link RunResult}, for use with thresholds and charts. Its times are wall-clock times,
-     * and its fingerprint and the components that only a simulation has are empty.
+     * its metrics include those of resources, and its fingerprint and the components that only a simulation has are empty.
      */
     public RunResult asRunResult() {
         return RunResultBuilder.from(this);

@@ -72,7 +72,14 @@ public final class RealRun {
      *     do not support
      */
     public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) {
-        return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp));
+        return onProcesses(scenario, seed, processes, warmUp, true);
+    }
+
+    /** Sets up a run on real processes, with or without the probes of the leak check. */
+    @Internal
+    public static RealRun onProcesses(
+            Scenario scenario, long seed, Processes processes, Duration warmUp, boolean probesHeap) {
+        return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp, probesHeap));
     }
 
     /**
@@ -94,6 +101,12 @@ public final class RealRun {
     @Internal
     public void listenToWindows(WindowListener listener) {
         engine.listenToWindows(listener);
+    }
+
+    /** Reports the resource samples after the warm-up to a listener. Call this before the run. */
+    @Internal
+    public void listenToSamples(SampleListener listener) {
+        engine.listenToSamples(listener);
     }
 
     /** Returns the operation counts so far. Safe to call from any thread. */

@@ -23,10 +23,20 @@ public final class ResourceMeans {
         return of(result.samples(), result.measuredFromSeconds());
     }
 
+    /** Returns the means over consecutive samples, of which the first began at the given time. */
+    public static Map<ResourceFigure, Double> since(long beganNanos, List<ResourceSample> samples) {
+        return of(samples, beganNanos / NANOS_PER_SECOND, 0);
+    }
+
     static Map<ResourceFigure, Double> of(List<ResourceSample> samples, double fromSeconds) {
+        return of(samples, 0, fromSeconds);
+    }
+
+    private static Map<ResourceFigure, Double> of(
+            List<ResourceSample> samples, double firstSeconds, double fromSeconds) {
         Map<ResourceFigure, Double> sums = new EnumMap<>(ResourceFigure.class);
         Map<ResourceFigure, Double> weights = new EnumMap<>(ResourceFigure.class);
-        double beganSeconds = 0;
+        double beganSeconds = firstSeconds;
         for (ResourceSample sample : samples) {
             double seconds = sample.atNanos() / NANOS_PER_SECOND - beganSeconds;
             if (beganSeconds >= fromSeconds) {

@@ -4,6 +4,8 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.CompilationWatch;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Runs a scenario on real threads without faults or checks, only to warm up the JIT compiler. It ends when compilation
@@ -11,6 +13,12 @@ import java.time.Duration;
  */
 public final class WarmUp {
 
+    /** The time limit of the warm-up that commands run. */
+    @Internal
+    public static final Duration LONGEST = Duration.ofSeconds(30);
+
+    private static final Duration MAX_SETTLING = Duration.ofSeconds(1);
+    private static final int SETTLING_DIVISOR = 4;
     private static final long MIN_LOAD_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final RealRun run;
@@ -49,6 +57,19 @@ public final class WarmUp {
         run = new RealRun(unchecked, seed, machinery, Duration.ZERO, instruments.probingHeap(false));
         loadedNanos = scenario.workload().start().toNanos() + MIN_LOAD_NANOS;
         longestNanos = longest.toNanos();
+    }
+
+    /**
+     * Returns the initial period of the measured run that is excluded by default. It includes part of the workload,
+     * because the JIT compiles only code that runs.
+     */
+    @Internal
+    public static Duration unmeasured(Scenario scenario) {
+        Duration start = scenario.workload().start();
+        Duration stop = scenario.workload().stop();
+        Duration end = stop == null ? scenario.duration() : Collections.min(List.of(stop, scenario.duration()));
+        Duration part = end.minus(start).dividedBy(SETTLING_DIVISOR);
+        return start.plus(Collections.min(List.of(part, MAX_SETTLING)));
     }
 
     /** Stops the warm-up early. Safe to call from any thread at any time. */

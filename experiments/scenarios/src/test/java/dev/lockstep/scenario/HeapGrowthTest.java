@@ -67,4 +67,10 @@ class HeapGrowthTest {
 
         assertThat(HeapGrowth.of(samples, 0)).isEmpty();
     }
+
+    @Test
+    void theSmallestLeakOfADurationIsTheMarginOfAFlatHeap() {
+        assertThat(HeapGrowth.smallestLeakIn(39)).isEmpty();
+        assertThat(HeapGrowth.smallestLeakIn(40).orElseThrow()).isCloseTo(3 / (25 / 60.0) + 0.2, within(1e-9));
+    }
 }

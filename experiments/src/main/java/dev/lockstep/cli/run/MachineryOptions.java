@@ -57,6 +57,10 @@ final class MachineryOptions {
     }
 
     /** Returns whether replicas store their state in files. */
+    boolean hasSockets() {
+        return transport.isTcp();
+    }
+
     boolean hasFiles() {
         return storage != null;
     }

@@ -42,7 +42,8 @@ final class MonitoringOptions {
 
     @Option(
             names = "--no-leak-check",
-            description = "Do not force the collections that the leak check needs in runs of 40s or more.")
+            description = "Do not force the collections that the leak check needs in runs of 40s or more. On real"
+                    + " processes, they add to the latency.")
     private boolean skipsLeakCheck;
 
     /** Validates the options and creates the instruments for one run. */

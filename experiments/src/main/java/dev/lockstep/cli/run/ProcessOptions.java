@@ -19,14 +19,7 @@ import picocli.CommandLine.Spec;
 /** The options of {@code real} for whole servers. */
 final class ProcessOptions {
     private static final List<String> OF_THREADS = List.of(
-            "--pool",
-            "--virtual-threads",
-            "--transport",
-            "--inbox",
-            "--when-full",
-            "--flame-graph",
-            "--no-sampling",
-            "--no-leak-check");
+            "--pool", "--virtual-threads", "--transport", "--inbox", "--when-full", "--flame-graph", "--no-sampling");
 
     @Option(
             names = "--jvm-option",

@@ -7,39 +7,35 @@ import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
-import dev.lockstep.report.ResourceLines;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
-import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
-import dev.lockstep.scenario.syntax.FormatHeader;
-import dev.lockstep.store.AtomicFiles;
-import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,8 +46,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario on real threads and in virtual time, and produces all output and files. */
 final class RealSession {
-
-    private static final Duration MAX_WARM_UP = Duration.ofSeconds(30);
 
     /** How long the simulation may still run after Ctrl-C, so that the measurements can be compared with it. */
     private static final Duration INTERRUPTED_SIMULATION = Duration.ofMillis(500);
@@ -113,18 +107,19 @@ final class RealSession {
         seed = options.seed.value();
         hasProcesses = processes != null;
 
-        bounds = Thresholds.parse(
-                options.thresholds.texts(),
-                MetricRegistry.of(onThreads)
-                        .with(ResourceMetrics.REGISTERED)
-                        .with(ProcessMetric.registered(
-                                hasProcesses ? onThreads.cluster().size() : 0)));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
+        bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads))
+                .requireCovered(new ResourceCoverage(
+                        hasProcesses ? onThreads.cluster().replicas() : 0,
+                        onThreads.duration().minus(unmeasured),
+                        instruments,
+                        hasProcesses || options.machinery.hasSockets(),
+                        options.machinery.hasFiles()));
         session.claimOutput(options.out);
         try {
             run = processes != null
-                    ? RealRun.onProcesses(onThreads, seed, processes, unmeasured)
+                    ? RealRun.onProcesses(onThreads, seed, processes, unmeasured, instruments.probesHeap())
                     : new RealRun(
                             onThreads,
                             seed,
@@ -139,7 +134,7 @@ final class RealSession {
                         onThreads,
                         seed,
                         options.machinery.forWarmUp(session.err()),
-                        MAX_WARM_UP,
+                        WarmUp.LONGEST,
                         options.watch.instruments())
                 : null;
     }
@@ -281,54 +276,40 @@ final class RealSession {
             if (metrics != null) {
                 metrics.freeze();
             }
-            bounds.add(result.asRunResult(), ResourceMetrics.of(result), windows, "seed " + seed);
-            writeMeasurements(run, result);
+            bounds.add(result.asRunResult(), windows, "seed " + seed);
+            if (options.out != null) {
+                RealFiles.writeMeasurements(options.out, run, result);
+            }
             return result;
         }
     }
 
-    /** Saves the measurements before the simulation starts, so that they survive if it fails. */
-    private void writeMeasurements(RealRun run, RealResult result) {
-        Path out = options.out;
-        if (out != null) {
-            AtomicFiles.write(
-                    out.resolve("resources.csv"), String.join("\n", ResourceLines.of(result.samples())) + "\n");
-            AtomicFiles.write(
-                    out.resolve("pauses.yaml"),
-                    run.pauses()
-                            .map(pauses -> pausesText(Map.of("pauses", pauses)))
-                            .orElseGet(() ->
-                                    pausesText(Map.of()).stripTrailing() + "\npauses: null # none was recorded\n"));
-        }
-    }
-
     private void report(Comparison comparison, Renderer renderer) {
-        session.print(
-                () -> bounds.inJson(new ExtendedObject(
-                        renderer.json(comparison), "latencyCorrelation", LatencyCorrelation.of(comparison.real()))),
-                text -> renderer.print(comparison, text));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("latencyCorrelation", LatencyCorrelation.of(comparison.real()));
+        fields.put("resourceMetrics", ResourceValues.of(comparison.real()));
+        fields.put("leaks", HeapGrowth.leaks(comparison.real()));
+        ExtendedObject json = new ExtendedObject(renderer.json(comparison), fields);
+        session.print(() -> bounds.inJson(json), text -> renderer.print(comparison, text));
         bounds.print(session.messages());
         session.messages().flush();
-        Path out = options.out;
-        if (out != null) {
-            String version = LockstepVersion.current();
-            AtomicFiles.write(
-                    out.resolve("run.json"),
-                    LockstepMapper.json().write(FormatHeader.REAL.prependTo(renderer.json(comparison), version)));
+        if (options.out != null) {
+            RealFiles.writeResult(options.out, json);
         }
         session.writeReport(command -> renderer.page(simulated, comparison, bounds, command));
         options.watch.write(onThreads.name(), instruments, session.messages());
     }
 
-    private static String pausesText(Map<String, ?> fields) {
-        return LockstepMapper.yaml().write(FormatHeader.PAUSES.prependTo(fields, LockstepVersion.current()));
-    }
-
     private int exitCode(Comparison comparison) {
         boolean held = comparison.real().held() && comparison.virtual().result().held();
-        if (!held || !bounds.areKept()) {
+        if (!held || !bounds.areKept() || leakFailsRun(comparison.real())) {
             return ExitCode.FAILED;
         }
         return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
+    }
+
+    /** Decides whether a leak fails the run. One that nothing forbids only appears in the verdict line. */
+    private boolean leakFailsRun(RealResult real) {
+        return HeapGrowth.leaks(real) && bounds.isHeapTrendCrossed();
     }
 }

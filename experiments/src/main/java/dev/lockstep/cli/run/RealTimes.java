@@ -6,17 +6,13 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Shortened;
+import dev.lockstep.scenario.WarmUp;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that set the duration and the warm-up of a real-thread run. */
 final class RealTimes {
-
-    private static final Duration MAX_SETTLING = Duration.ofSeconds(1);
-    private static final int SETTLING_DIVISOR = 4;
 
     @Option(
             names = "--duration",
@@ -55,19 +51,12 @@ final class RealTimes {
         return shortened.scenario();
     }
 
-    /**
-     * Returns the initial period that is excluded from measurement. By default it includes part of the workload,
-     * because the JIT compiles only code that runs.
-     */
+    /** Returns the initial period that is excluded from measurement. */
     Duration unmeasured(Scenario changed) {
         if (warmUp != null) {
             return requireShorter(OptionValues.duration("--warm-up", warmUp), changed.duration());
         }
-        Duration start = changed.workload().start();
-        Duration stop = changed.workload().stop();
-        Duration end = stop == null ? changed.duration() : Collections.min(List.of(stop, changed.duration()));
-        Duration part = end.minus(start).dividedBy(SETTLING_DIVISOR);
-        return start.plus(Collections.min(List.of(part, MAX_SETTLING)));
+        return WarmUp.unmeasured(changed);
     }
 
     private Duration requireShorter(Duration unmeasured, Duration length) {

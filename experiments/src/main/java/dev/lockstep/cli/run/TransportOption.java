@@ -20,10 +20,12 @@ final class TransportOption {
         TCP
     }
 
+    boolean isTcp() {
+        return transport == TransportKind.TCP;
+    }
+
     /** Creates the transport for one run. */
     Transport create(PrintStream warnings) {
-        return transport == TransportKind.TCP
-                ? new TcpTransport(line -> warnings.println("lockstep: " + line))
-                : Transport.memory();
+        return isTcp() ? new TcpTransport(line -> warnings.println("lockstep: " + line)) : Transport.memory();
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
@@ -89,7 +90,12 @@ public record Baseline(
         for (BaselineCase one : cases) {
             JsonNode scenario = hasRevisions ? one.scenario() : StoredRevision.read(one.scenario(), lockstepVersion);
             try {
-                arms.add(one.name(), ScenarioTree.ofStored(scenario).bind());
+                Scenario bound = ScenarioTree.ofStored(scenario).bind();
+                if (one.ranInRealTime()) {
+                    arms.addReal(one.name(), bound);
+                } else {
+                    arms.add(one.name(), bound);
+                }
             } catch (InvalidInputException e) {
                 throw new InvalidInputException("case " + one.name() + ": " + e.getMessage(), e);
             }

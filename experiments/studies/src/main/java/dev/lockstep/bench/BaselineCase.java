@@ -30,4 +30,10 @@ public record BaselineCase(
     public BaselineCase(String name, JsonNode scenario, List<BaselineRun> runs) {
         this(name, scenario, runs, null);
     }
+
+    /** Returns whether the case ran on real threads or processes, whose runs have no fingerprint. */
+    boolean ranInRealTime() {
+        return !runs.isEmpty()
+                && runs.stream().allMatch(run -> run.fingerprint().isEmpty());
+    }
 }

@@ -81,7 +81,7 @@ public final class BaselineComparison implements SweepSink {
             BaselineRun now = bySeed.get(then.seed());
             if (now != null) {
                 pairs.add(new MetricChanges.Pair(then, now));
-                same += now.fingerprint().equals(then.fingerprint()) ? 1 : 0;
+                same += !before.ranInRealTime() && now.fingerprint().equals(then.fingerprint()) ? 1 : 0;
                 newlyFailed += then.held() && !now.held() ? 1 : 0;
             }
         }
@@ -93,6 +93,7 @@ public final class BaselineComparison implements SweepSink {
                 newlyFailed,
                 compared.changes(),
                 compared.notes(),
-                before.runs().size() - pairs.size());
+                before.runs().size() - pairs.size(),
+                before.ranInRealTime());
     }
 }

@@ -7,7 +7,7 @@ import java.util.SortedMap;
  * A run stored in a baseline.
  *
  * @param seed the seed of the run
- * @param fingerprint the fingerprint of the run, as 16 hexadecimal digits
+ * @param fingerprint the fingerprint of the run, as 16 hexadecimal digits; empty on real threads or processes
  * @param held whether no check failed
  * @param figures the run's metrics, named as in {@link dev.lockstep.sweep.RunFigures}
  */

@@ -36,12 +36,13 @@ public final class BenchAdvice implements SweepSink {
         }
     }
 
-    /** Returns the recommendations, ordered from the worst grade to the best and, within a case, by rule. */
+    /** Returns the recommendations for the simulated cases, from the worst grade to the best and, within a case, by rule. */
     public List<Recommendation> recommendations() {
         List<Recommendation> all = new ArrayList<>();
         runs.keySet().stream()
                 .sorted()
-                .filter(index -> grades.grade(index) != Grade.TARGET)
+                .filter(index -> grades.grade(index) != Grade.TARGET
+                        && !suite.cases().get(index).runsInRealTime())
                 .forEach(index -> all.addAll(of(index)));
         all.sort(Comparator.comparing(Recommendation::grade).reversed());
         return all;

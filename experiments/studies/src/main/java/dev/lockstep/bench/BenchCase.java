@@ -6,6 +6,7 @@ import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.RealArms;
 import dev.lockstep.threshold.Thresholds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the bounds that a healthy system meets in every run, in the syntax of {@link Thresholds#parse}
  * @param acceptable looser bounds that are still acceptable
  * @param critical the bounds that must be met
+ * @param real true to run in wall-clock time on real threads or processes, which measures resources; null means false
  */
 public record BenchCase(
         String name,
@@ -34,12 +36,32 @@ public record BenchCase(
         JsonNode scenario,
         List<String> target,
         List<String> acceptable,
-        List<String> critical) {
+        List<String> critical,
+        @Nullable Boolean real) {
 
     public BenchCase {
         target = List.copyOf(target);
         acceptable = List.copyOf(acceptable);
         critical = List.copyOf(critical);
+    }
+
+    /** Creates a case in virtual time. */
+    public BenchCase(
+            String name,
+            String category,
+            @Nullable String description,
+            @Nullable String scaling,
+            @Nullable Boolean alone,
+            JsonNode scenario,
+            List<String> target,
+            List<String> acceptable,
+            List<String> critical) {
+        this(name, category, description, scaling, alone, scenario, target, acceptable, critical, null);
+    }
+
+    /** Returns whether the case runs on real threads or processes. */
+    public boolean runsInRealTime() {
+        return Boolean.TRUE.equals(real);
     }
 
     /** Returns whether the case runs only once, with no other run in parallel. */
@@ -66,13 +88,14 @@ public record BenchCase(
                 scenario,
                 newTarget == null ? target : newTarget,
                 newAcceptable == null ? acceptable : newAcceptable,
-                newCritical == null ? critical : newCritical);
+                newCritical == null ? critical : newCritical,
+                real);
     }
 
     /** Returns a copy with the assignments applied to its scenario. */
     BenchCase withScenario(List<String> assignments) {
         JsonNode changed = ScenarioTree.of(scenario).with(assignments).toJson();
-        return new BenchCase(name, category, description, scaling, alone, changed, target, acceptable, critical);
+        return new BenchCase(name, category, description, scaling, alone, changed, target, acceptable, critical, real);
     }
 
     /**
@@ -105,9 +128,24 @@ public record BenchCase(
 
     /** Parses the bounds of a grade against the metrics of the case's scenario. */
     Thresholds thresholds(Grade grade, Scenario bound) {
+        if (runsInRealTime()) {
+            return realThresholds(grade, bound);
+        }
         MetricRegistry metrics = MetricRegistry.of(bound)
                 .with(isAlone() ? CommonMetrics.OF_HEAP : List.of())
                 .with(scaling != null ? CommonMetrics.OF_SCALING : List.of());
         return Thresholds.parse(bounds(grade), metrics);
+    }
+
+    private Thresholds realThresholds(Grade grade, Scenario bound) {
+        if (isAlone() || scaling != null) {
+            throw new InvalidInputException("real=true must not be combined with alone or scaling");
+        }
+        Thresholds thresholds = Thresholds.parse(bounds(grade), MetricRegistry.ofReal(bound));
+        if (thresholds.hasWindows()) {
+            throw new InvalidInputException(
+                    "with real=true, a threshold must not have 'over'; 'lockstep real' evaluates windows");
+        }
+        return thresholds.requireCovered(RealArms.coverage(bound));
     }
 }

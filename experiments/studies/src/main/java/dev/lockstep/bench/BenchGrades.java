@@ -1,5 +1,8 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.HeapGrowth;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -25,6 +28,7 @@ public final class BenchGrades implements SweepSink {
 
     private final boolean[] hasFailed;
     private final BitSet hasRun = new BitSet();
+    private final BitSet leaks = new BitSet();
 
     /** Creates a grader for a sweep whose cells are the cases of the suite, in order. */
     public BenchGrades(BenchSuite suite) {
@@ -55,6 +59,10 @@ public final class BenchGrades implements SweepSink {
     public void completed(SweepRun run) {
         int index = run.cell().index();
         hasRun.set(index);
+        RealResult real = run.real();
+        if (real != null && HeapGrowth.leaks(real)) {
+            leaks.set(index);
+        }
         hasFailed[index] |= !run.result().held();
         Map<String, Double> extraMetrics = extraMetrics(run);
         bounds.get(index)
@@ -90,6 +98,12 @@ public final class BenchGrades implements SweepSink {
     /** Returns whether a check failed in any run of the case at the given index. */
     public boolean hasFailedCheck(int index) {
         return hasFailed[index];
+    }
+
+    /** Returns whether a real run of the case at the given index had a certain memory leak. */
+    @Internal
+    public boolean leaks(int index) {
+        return leaks.get(index);
     }
 
     /** Returns the bounded metrics of a case together with their bounds. Runs in which a check failed are excluded. */

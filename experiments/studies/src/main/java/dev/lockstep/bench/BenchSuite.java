@@ -146,6 +146,8 @@ public record BenchSuite(List<BenchCase> cases) {
             Scenario scenario = one.bind();
             if (one.isAlone()) {
                 arms.addAlone(one.name(), scenario);
+            } else if (one.runsInRealTime()) {
+                arms.addReal(one.name(), scenario);
             } else {
                 arms.add(one.name(), scenario);
             }

@@ -4,15 +4,19 @@ import dev.lockstep.bench.MetricNote.Kind;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +46,10 @@ final class MetricChanges {
             reported.addAll(pair.before().figures().keySet());
             reported.addAll(pair.now().figures().keySet());
         }
-        metrics.withReported(reported).all().forEach(this::compare);
+        metrics.withReported(reported).all().stream()
+                .filter(metric -> !baseline.ranInRealTime()
+                        || ResourceNoise.of(metric.name(), Map.of(), Map.of()).isPresent())
+                .forEach(this::compare);
     }
 
     List<Change> changes() {
@@ -113,12 +120,29 @@ final class MetricChanges {
                 && Math.abs(difference.difference().mean()) <= halfWidth
                 && !isDrastic(first, other)
                 && !isDrastic(other, first);
+        if (baseline.ranInRealTime()) {
+            // runs with the same seed are not a pair here, and a disturbance affects single runs
+            ResourceNoise noise = noise(metric).orElseThrow();
+            isSuspect &= noise.isExceeded(difference.first(), difference.other());
+            isNoise = !noise.isCertainlyExceeded(Collections.min(first), Collections.min(other));
+        }
         changes.add(new Change(difference, isSuspect && !isNoise));
         if (isSuspect && isNoise) {
             note.accept(Kind.INCONCLUSIVE);
         } else if (rating == Grader.Rating.UNRATED) {
             note.accept(Kind.UNKNOWN_DIRECTION);
         }
+    }
+
+    /** Returns the noise of a metric in real runs. */
+    private Optional<ResourceNoise> noise(Metric metric) {
+        return ResourceNoise.of(metric.name(), means(Pair::before), means(Pair::now));
+    }
+
+    private Map<String, Double> means(Function<Pair, BaselineRun> side) {
+        return pairs.stream()
+                .flatMap(pair -> side.apply(pair).figures().entrySet().stream())
+                .collect(Collectors.groupingBy(Map.Entry::getKey, Collectors.averagingDouble(Map.Entry::getValue)));
     }
 
     private static boolean isDrastic(List<Double> low, List<Double> high) {

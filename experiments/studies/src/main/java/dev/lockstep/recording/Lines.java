@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
-import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
@@ -98,7 +97,7 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withVerdict(stored(metrics(result), scenario), result.status(), result.undecided()),
+                withVerdict(stored(RunFigures.of(result.asRunResult()), scenario), result.status(), result.undecided()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -106,12 +105,6 @@ final class Lines {
         return violations.isEmpty()
                 ? null
                 : violations.get(0).invariant() + ": " + violations.get(0).summary();
-    }
-
-    private static Map<String, Number> metrics(RealResult result) {
-        Map<String, Number> metrics = RunFigures.of(result.asRunResult());
-        metrics.putAll(ResourceMetrics.of(result));
-        return metrics;
     }
 
     /** Marks a run that neither passed nor failed, so that queries need not parse its result. */

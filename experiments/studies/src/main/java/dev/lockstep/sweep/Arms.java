@@ -1,9 +1,11 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
@@ -18,6 +20,8 @@ public final class Arms {
 
     private final List<String> names = new ArrayList<>();
     private final List<Scenario> scenarios = new ArrayList<>();
+    private final BitSet real = new BitSet();
+
     /** The number of trailing arms that run with no other run in parallel. */
     private int alone;
 
@@ -42,6 +46,19 @@ public final class Arms {
     public Arms addAlone(String name, Scenario scenario) {
         append(name, scenario);
         alone++;
+        return this;
+    }
+
+    /**
+     * Adds an arm that runs on real threads or processes. All runs of the sweep then execute one at a time.
+     *
+     * @throws InvalidInputException if the name is a duplicate, or the scenario needs virtual time
+     */
+    @Internal
+    public Arms addReal(String name, Scenario scenario) {
+        RealArms.requireSupported(scenario);
+        add(name, scenario);
+        real.set(names.size() - 1);
         return this;
     }
 
@@ -86,6 +103,8 @@ public final class Arms {
         }
         SweepPlan plan =
                 new SweepPlan(ScenarioTree.of(scenarios.get(0)), List.of(new Axis(AXIS, names)), seeds, cells, alone);
-        return new SweepExecution(plan, workers, RunExecutor.SIMULATED);
+        return real.isEmpty()
+                ? new SweepExecution(plan, workers, RunExecutor.SIMULATED)
+                : new SweepExecution(plan, 1, new RealArms(real));
     }
 }

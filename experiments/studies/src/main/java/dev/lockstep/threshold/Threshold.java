@@ -6,6 +6,7 @@ import dev.lockstep.data.NumberText;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,10 @@ final class Threshold {
     private int violations;
     private int missing;
     private double worst;
+
+    /** The error of the worst value, which only a heap trend has. */
+    private double worstError;
+
     private @Nullable String worstRun;
 
     private Threshold(String text, ThresholdMeasure measure, Relation relation, double bound, long windowNanos) {
@@ -66,12 +72,18 @@ final class Threshold {
                     + " must be a metric, an operator (<, <=, >, >= or =) and a bound, such as latency.p95<500ms");
         }
         ThresholdMeasure measure = ThresholdMeasure.of(option + " " + text, form.group(1), metrics);
-        boolean isRatio = metrics.require(measure.figure()).unit() == Metric.Unit.RATIO;
+        Metric metric = metrics.require(measure.figure());
+        boolean isRatio = metric.unit() == Metric.Unit.RATIO;
         double bound = measure.unit().parse(option + " " + text, form.group(3), measure.isCanonicalName(), isRatio);
         long windowNanos = parts.length == 1
                 ? 0
                 : WindowRule.parseLength(option + " " + text, NumberText.strip(parts[1]), measure);
-        return new Threshold(NumberText.strip(text), measure, Relation.of(form.group(2)), bound, windowNanos);
+        Threshold threshold =
+                new Threshold(NumberText.strip(text), measure, Relation.of(form.group(2)), bound, windowNanos);
+        if (ResourceMetrics.isResource(metric.name()) && !metric.absence().isEmpty()) {
+            threshold.whyAbsent = "no value, which happens when " + metric.absence();
+        }
+        return threshold;
     }
 
     String text() {
@@ -100,13 +112,54 @@ final class Threshold {
         OptionalDouble value =
                 window == null ? measure.value(result, extraMetrics) : addWindows(watch.monitorOf(window), run);
         runs++;
-        violations += Grader.meets(value, relation, bound) ? 0 : 1;
+        double error = value.isEmpty() ? 0 : error(result);
+        violations += Grader.meets(lenient(value, error), relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
+            ResourceMetrics.requireMeasurable(measure.figure(), result);
             missing++;
-        } else if (worstRun == null || relation.isWorse(value.getAsDouble(), worst, bound)) {
+        } else if (worstRun == null
+                || relation.isWorse(lenient(value.getAsDouble(), error), lenient(worst, worstError), bound)) {
             worst = value.getAsDouble();
+            worstError = error;
             worstRun = run;
         }
+    }
+
+    private double error(RunResult result) {
+        return ResourceMetrics.errorOf(measure.figure())
+                .map(result.measures()::get)
+                .map(Number::doubleValue)
+                .orElse(0.0);
+    }
+
+    private OptionalDouble lenient(OptionalDouble value, double error) {
+        return value.isEmpty() ? value : OptionalDouble.of(lenient(value.getAsDouble(), error));
+    }
+
+    /** Returns the value within the error that is most favourable, so that noise does not cross the bound. */
+    private double lenient(double value, double error) {
+        return switch (relation) {
+            case BELOW, AT_MOST -> value - error;
+            case ABOVE, AT_LEAST -> value + error;
+            case EQUAL -> Math.max(value - error, Math.min(value + error, bound));
+        };
+    }
+
+    /** Formats the worst value, and says if a true value within its error would cross the bound. */
+    private String worstText() {
+        String text = measure.unit().text(worst);
+        if (worstError == 0) {
+            return text;
+        }
+        boolean isOpen = isMet()
+                && DoubleStream.of(worst - worstError, worst + worstError)
+                        .anyMatch(value -> !Grader.meets(OptionalDouble.of(value), relation, bound));
+        return text + " ± " + measure.unit().text(worstError) + (isOpen ? "; the bound is within the error" : "");
+    }
+
+    /** Returns the canonical name of the metric. */
+    String metric() {
+        return measure.figure();
     }
 
     /** Stores the breaches of a run, and returns the value of its worst window. */
@@ -138,12 +191,12 @@ final class Threshold {
                     relation,
                     bound);
         }
-        return Grader.excess(measure.value(result), relation, bound);
+        return Grader.excess(lenient(measure.value(result), error(result)), relation, bound);
     }
 
     /** Returns the worst observed value, formatted with its unit. */
     String worst() {
-        return worstRun == null || missing > 0 ? whyAbsent : measure.unit().text(worst);
+        return worstRun == null || missing > 0 ? whyAbsent : worstText();
     }
 
     /** Returns the worst observed value together with the bound. */
@@ -164,7 +217,7 @@ final class Threshold {
         if (!isEvaluated()) {
             return "NOT EVALUATED: no run ended without a failed check";
         }
-        String value = worstRun == null ? whyAbsent : measure.unit().text(worst);
+        String value = worstRun == null ? whyAbsent : worstText();
         if (runs == 1) {
             return (isMet() ? "met: " : "CROSSED: ")
                     + value

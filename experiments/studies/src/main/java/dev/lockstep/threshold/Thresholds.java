@@ -3,8 +3,9 @@ package dev.lockstep.threshold;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.measure.WindowListener;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceCoverage;
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealRun;
@@ -13,10 +14,12 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -71,7 +74,8 @@ public final class Thresholds {
     }
 
     /**
-     * Parses thresholds on the metrics of a registry, such as {@code MetricRegistry.of(scenario)}.
+     * Parses thresholds on the metrics of a registry, such as {@code MetricRegistry.of(scenario)}, or {@link MetricRegistry#ofReal} for
+     * the resources of a {@link RealRun}.
      *
      * @throws InvalidInputException for the first invalid threshold
      */
@@ -173,6 +177,32 @@ public final class Thresholds {
         return watch;
     }
 
+    /**
+     * Rejects the thresholds that a run on real threads or processes could not evaluate.
+     *
+     * @throws InvalidInputException for the first of them
+     */
+    @Internal
+    public Thresholds requireCovered(ResourceCoverage coverage) {
+        for (Threshold threshold : thresholds) {
+            Duration window = Duration.ofNanos(
+                    threshold.window().map(WindowRule::lengthNanos).orElse(0L));
+            Optional<String> problem = coverage.whyUnmeasured(threshold.metric(), window);
+            if (problem.isPresent()) {
+                throw new InvalidInputException(OPTION + " " + threshold.text() + ": the metric " + problem.get());
+            }
+        }
+        return this;
+    }
+
+    /** Returns whether a threshold on a heap trend is violated. */
+    @Internal
+    public boolean isHeapTrendCrossed() {
+        return thresholds.stream()
+                .anyMatch(one ->
+                        !one.isMet() && ResourceMetrics.errorOf(one.metric()).isPresent());
+    }
+
     /** Returns whether any threshold applies to windows. */
     public boolean hasWindows() {
         return thresholds.stream().anyMatch(threshold -> threshold.window().isPresent());
@@ -186,15 +216,30 @@ public final class Thresholds {
      *     thread of the run
      */
     public WindowWatch watch(Run run, Consumer<ThresholdAlert> alerts) {
-        return watch(run::listenToWindows, alerts);
+        return watch(
+                monitor -> {
+                    if (monitor.rule().resource().isPresent()) {
+                        throw new InvalidInputException("the metric "
+                                + ResourceMetrics.measuredElsewhere(
+                                        monitor.rule().measure().figure()));
+                    }
+                    run.listenToWindows(monitor);
+                },
+                alerts);
     }
 
     /** Like {@link #watch(Run, Consumer)}, for a run on real threads. Its warm-up has no windows. */
     public WindowWatch watch(RealRun run, Consumer<ThresholdAlert> alerts) {
-        return watch(run::listenToWindows, alerts);
+        return watch(
+                monitor -> monitor.rule()
+                        .resource()
+                        .ifPresentOrElse(
+                                figure -> run.listenToSamples(new ResourceWindows(monitor, figure)),
+                                () -> run.listenToWindows(monitor)),
+                alerts);
     }
 
-    private WindowWatch watch(Consumer<WindowListener> run, Consumer<ThresholdAlert> alerts) {
+    private WindowWatch watch(Consumer<WindowMonitor> run, Consumer<ThresholdAlert> alerts) {
         List<WindowMonitor> monitors = thresholds.stream()
                 .flatMap(threshold -> threshold.window().stream())
                 .distinct()

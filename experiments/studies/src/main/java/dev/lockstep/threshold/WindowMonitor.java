@@ -1,7 +1,6 @@
 package dev.lockstep.threshold;
 
 import dev.lockstep.measure.LoadWindow;
-import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.measure.WindowListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,36 +74,39 @@ final class WindowMonitor implements WindowListener {
 
     @Override
     public void closed(LoadWindow window) {
-        if (!rule.appliesTo(window)) {
-            return;
+        if (rule.appliesTo(window)) {
+            closed(window.operations().startNanos(), window.operations().endNanos(), rule.value(window));
         }
-        OptionalDouble value = rule.value(window);
+    }
+
+    /** Evaluates the value of the next window. */
+    void closed(long startNanos, long endNanos, OptionalDouble value) {
         worst = windows++ == 0 ? value : rule.worse(worst, value);
         boolean isMet = rule.isMetBy(value);
         if (!isMet) {
-            addToBreach(window.operations(), value);
+            addToBreach(startNanos, endNanos, value);
         }
         if (isMet == isCrossed) {
             isCrossed = !isMet;
             if (++changes > alerted && changes <= MAX_ALERTS) {
                 alerted = changes;
-                double seconds = window.operations().endNanos() / NANOS_PER_SECOND;
+                double seconds = endNanos / NANOS_PER_SECOND;
                 alerts.accept(
                         new ThresholdAlert(rule.text(), !isMet, seconds, rule.text(value), changes == MAX_ALERTS));
             }
         }
     }
 
-    private void addToBreach(OperationWindow window, OptionalDouble value) {
+    private void addToBreach(long startNanos, long endNanos, OptionalDouble value) {
         Interval interval = latest;
-        if (interval == null || interval.untilNanos != window.startNanos()) {
-            interval = new Interval(window.startNanos(), value);
+        if (interval == null || interval.untilNanos != startNanos) {
+            interval = new Interval(startNanos, value);
             latest = interval;
             if (breachCount++ < MAX_BREACHES) {
                 intervals.add(interval);
             }
         }
-        interval.untilNanos = window.endNanos();
+        interval.untilNanos = endNanos;
         interval.worst = rule.worse(interval.worst, value);
     }
 
@@ -137,6 +139,9 @@ final class WindowMonitor implements WindowListener {
     String whyAbsent() {
         if (loadNanos < rule.lengthNanos()) {
             return "no complete window, the measured load lasted " + Breach.time(loadNanos / NANOS_PER_SECOND);
+        }
+        if (rule.resource().isPresent()) {
+            return "no window had a value";
         }
         return windows == 0 ? "no window had load" : WindowRule.NO_SUCCESS;
     }

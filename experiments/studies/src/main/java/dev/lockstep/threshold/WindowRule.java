@@ -7,7 +7,10 @@ import dev.lockstep.measure.LoadWindow;
 import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.Relation;
+import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.realtime.ResourceFigure;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** The bound of a windowed threshold, and the rules that give one window its value. */
@@ -25,11 +28,18 @@ record WindowRule(String text, ThresholdMeasure measure, Relation relation, doub
      * @throws InvalidInputException if the length is invalid, or windows do not have the metric
      */
     static long parseLength(String source, String length, ThresholdMeasure measure) {
+        if (ResourceMetrics.isResource(measure.figure())) {
+            return ResourceWindows.requireValid(source, measure, parseLength(source, length));
+        }
         try {
             OperationWindow.requireMetric(measure.name());
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(source + ": " + e.getMessage(), e);
         }
+        return parseLength(source, length);
+    }
+
+    private static long parseLength(String source, String length) {
         String problem = source + ": the window after 'over' must be a duration of at least 100ms, such as 5s";
         try {
             Duration parsed = DurationText.parse(length);
@@ -40,6 +50,11 @@ record WindowRule(String text, ThresholdMeasure measure, Relation relation, doub
             throw new InvalidInputException(problem, e);
         }
         throw new InvalidInputException(problem);
+    }
+
+    /** Returns the sampled resource that this bounds, or empty if it bounds a metric of the operations. */
+    Optional<ResourceFigure> resource() {
+        return ResourceMetrics.figure(measure.figure());
     }
 
     /** Returns whether the value depends on the offered load and on the length of the window. */

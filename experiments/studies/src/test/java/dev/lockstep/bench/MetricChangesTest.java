@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import dev.lockstep.bench.MetricNote.Kind;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Seeds;
@@ -70,6 +71,40 @@ class MetricChangesTest {
         expect(compare("trafficPerNode", List.of(0.0), List.of(ABSENT)), false);
         expect(compare("downtimeSeconds", List.of(0.17), List.of(1.2)), false, Kind.REDEFINED);
         expect(compare("trafficPerNode", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
+    }
+
+    @Test
+    void aRealCaseIsWorseOnlyBeyondItsNoise() {
+        String allocated = ResourceValues.REPLICAS_ALLOCATED;
+        List<Double> before = List.of(1000.0, 1100.0);
+
+        expect(compareReal(allocated, before, List.of(1200.0, 1300.0), 1), false);
+        expect(compareReal(allocated, before, List.of(2000.0, 2200.0), 1), true);
+        expect(compareReal(allocated, before, List.of(1000.0, 3000.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal(allocated, before, List.of(1600.0, 1760.0), 1.33), false, Kind.INCONCLUSIVE);
+        expect(compareReal(allocated, before, List.of(ABSENT, ABSENT), 1), true, Kind.MISSING);
+        expect(compareReal(ResourceValues.HEAP_TREND, List.of(0.01), List.of(5.0), 1), false);
+        expect(compareReal(ResourceValues.HEAP_TREND, List.of(0.01), List.of(7.0), 1), true);
+        expect(compareReal("latencyMaxMillis", List.of(1.0), List.of(9.0), 1), false);
+    }
+
+    /** Compares real runs whose heap trends have an error of 3, and whose messages per operation rose by a factor. */
+    private static CaseComparison compareReal(String name, List<Double> before, List<Double> now, double messages) {
+        List<MetricChanges.Pair> pairs = IntStream.range(0, before.size())
+                .mapToObj(i ->
+                        new MetricChanges.Pair(realRun(name, before.get(i), 1), realRun(name, now.get(i), messages)))
+                .toList();
+        BaselineCase baseline =
+                new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), new TreeMap<>());
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
+        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
+    }
+
+    private static BaselineRun realRun(String name, double value, double messages) {
+        SortedMap<String, Double> values = new TreeMap<>(run("", name, value).figures());
+        values.put("messagesPerOperation", messages);
+        values.put(ResourceValues.HEAP_TREND_ERROR, 3.0);
+        return new BaselineRun(1, "", true, values);
     }
 
     private static SweepExecution execution(ScenarioTree tree) {

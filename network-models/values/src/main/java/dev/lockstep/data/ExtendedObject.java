@@ -7,23 +7,28 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
- * Serializes as the object of a record with one more field at its end. Unlike adding the field to a tree, this does not
+ * Serializes as the object of a record with more fields at its end. Unlike adding the field to a tree, this does not
  * copy the record, which for a large cluster has millions of values.
  */
 @Internal
 public final class ExtendedObject extends JsonSerializable.Base {
 
     private final Record record;
-    private final String field;
-    private final Object value;
+    private final Map<String, Object> fields;
 
     /** The record must serialize as an object that has no such field. */
     public ExtendedObject(Record record, String field, Object value) {
+        this(record, Map.of(field, value));
+    }
+
+    /** The record must serialize as an object that has none of these fields. */
+    public ExtendedObject(Record record, Map<String, Object> fields) {
         this.record = record;
-        this.field = field;
-        this.value = value;
+        this.fields = new LinkedHashMap<>(fields);
     }
 
     @Override
@@ -33,7 +38,9 @@ public final class ExtendedObject extends JsonSerializable.Base {
             @Override
             public void writeEndObject() throws IOException {
                 if (generator.getOutputContext().getNestingDepth() == depth) {
-                    provider.defaultSerializeField(field, value, generator);
+                    for (Map.Entry<String, Object> field : fields.entrySet()) {
+                        provider.defaultSerializeField(field.getKey(), field.getValue(), generator);
+                    }
                 }
                 generator.writeEndObject();
             }

@@ -48,6 +48,7 @@ final class ProcessResources {
     private final ProcessCluster processes;
     private final ProcessLinks links;
     private final Cluster cluster;
+    private final @Nullable ProcessHeaps heaps;
     private final List<ResourceSample> samples = new ArrayList<>();
     private final SortedMap<String, Double> peaks = new TreeMap<>();
     private @Nullable Snapshot sampled;
@@ -56,7 +57,8 @@ final class ProcessResources {
     private double ownSeconds;
     private double othersSeconds;
 
-    ProcessResources(ProcessCluster processes, ProcessLinks links, Cluster cluster) {
+    ProcessResources(ProcessCluster processes, ProcessLinks links, Cluster cluster, @Nullable ProcessHeaps heaps) {
+        this.heaps = heaps;
         this.processes = processes;
         this.links = links;
         this.cluster = cluster;
@@ -76,6 +78,13 @@ final class ProcessResources {
         if (first != null && measured == null) {
             measured = new Interval(first, read());
             addPeaks(measured.until);
+        }
+    }
+
+    /** Requests the live heap of the servers, unless the leak check is off. */
+    synchronized void probeHeaps() {
+        if (heaps != null) {
+            heaps.request();
         }
     }
 
@@ -104,6 +113,11 @@ final class ProcessResources {
         figures.put(ResourceFigure.SOCKETS, carried);
         figures.put(ResourceFigure.RECEIVED, carried);
         figures.put(ResourceFigure.CONNECTIONS, (double) processes.connections());
+        if (heaps != null && first != null && measured == null) {
+            heaps.takeTotal().ifPresent(total -> figures.put(ResourceFigure.LIVE_HEAP, total));
+            // directly after a sample, so that a probe and the exclusion of its CPU time fall into the same second
+            heaps.probeIfDue(new Interval(first, second.until).seconds());
+        }
         ProcessMeter.addPerOperation(figures);
         ResourceSample sample = new ResourceSample(own.atNanos(), figures);
         if (measured == null) {
@@ -169,6 +183,9 @@ final class ProcessResources {
             raise(metrics, ProcessMetric.PAUSES, node, (double) pauses.size());
             raise(metrics, ProcessMetric.PAUSED, node, used.get(ResourceFigure.PAUSED));
             raise(metrics, ProcessMetric.LONGEST_PAUSE, node, longest(pauses) / NANOS_PER_MILLI);
+        }
+        if (heaps != null && measured != null) {
+            metrics.putAll(heaps.metrics(measured.from.nanos, measured.until.nanos));
         }
         return metrics;
     }
@@ -247,7 +264,7 @@ final class ProcessResources {
                         .get(node)
                         .totals()
                         .forEach((figure, total) ->
-                                used.merge(figure, total - before.getOrDefault(figure, 0.0), Double::sum));
+                                used.merge(figure, Math.max(0, total - before.getOrDefault(figure, 0.0)), Double::sum));
             }
             return used;
         }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a {@link RealTimeRun} does in addition if its nodes stand for real processes. */
 final class ProcessRun implements Observer, AutoCloseable {
+    private static final Duration PROBE_TIME = Duration.ofSeconds(2);
+
     private final RunComponents components;
     private final ProcessCluster processes;
     private @Nullable ProcessLinks links;
@@ -43,10 +45,13 @@ final class ProcessRun implements Observer, AutoCloseable {
     }
 
     /** Adds the nodes, faults, workload and final phase to a host. */
-    void installOn(RealTimeHost host, Duration warmUp) {
+    void installOn(RealTimeHost host, Duration warmUp, boolean probesHeap) {
         ProcessLinks network = new ProcessLinks(host, components.network());
         links = network;
-        resources = new ProcessResources(processes, network, components.cluster());
+        Duration measured = components.scenario().duration().minus(warmUp);
+        ProcessHeaps heaps =
+                probesHeap ? new ProcessHeaps(processes, components.cluster().replicas(), measured) : null;
+        resources = new ProcessResources(processes, network, components.cluster(), heaps);
         components.addNodes(
                 false,
                 (node, simulated) -> context -> processes.node(
@@ -60,6 +65,18 @@ final class ProcessRun implements Observer, AutoCloseable {
         host.schedule(
                 components.scenario().duration().toNanos(), at -> resources().endMeasuring());
         FinalPhase.schedule(components, host);
+        scheduleLastProbe(host, warmUp);
+    }
+
+    /** Gives a short run a live heap too. The probe follows the measurement if the final phase leaves time for it. */
+    private void scheduleLastProbe(RealTimeHost host, Duration warmUp) {
+        Duration duration = components.scenario().duration();
+        Duration latest = duration.plus(components.deployment().finalPhase()).minus(PROBE_TIME);
+        if (latest.compareTo(warmUp) > 0) {
+            host.schedule(
+                    Math.min(duration.toNanos(), latest.toNanos()),
+                    at -> resources().probeHeaps());
+        }
     }
 
     void start(BooleanSupplier isStopped) {

@@ -25,6 +25,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.scenario.SampleListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.EventStreamChecker;
@@ -62,8 +63,14 @@ public final class RealTimeRun {
     }
 
     /** Sets up a run whose nodes stand for real processes. */
-    public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp) {
-        this(scenario, seed, Machinery.inMemory(Threads.perReplica()), warmUp, new Instruments(true, null), settings);
+    public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp, boolean probesHeap) {
+        this(
+                scenario,
+                seed,
+                Machinery.inMemory(Threads.perReplica()),
+                warmUp,
+                new Instruments(true, null).probingHeap(probesHeap),
+                settings);
     }
 
     private RealTimeRun(
@@ -100,7 +107,7 @@ public final class RealTimeRun {
         if (instruments.isSampled()) {
             builder.sample(this::sampled).latency(counter::takeLatency);
         }
-        if (instruments.probesHeap()) {
+        if (instruments.probesHeap() && processes == null) {
             builder.probeHeap(KeyValueStore.class::isInstance);
         }
         builder.nodeFailures(scenario.checks().nodeFailurePolicy());
@@ -119,12 +126,14 @@ public final class RealTimeRun {
                     new FinalPhaseExtension(components.deployment().finalPhase());
             this.host = builder.observer(processes).observer(extension).build();
             extension.watch(host::extendRun);
-            processes.installOn(host, warmUp);
+            processes.installOn(host, warmUp, instruments.probesHeap());
         }
     }
 
     private void sampled(ResourceSample own) {
-        sampleListener.accept(processes == null ? own : processes.resources().sample(own));
+        ResourceSample sample = processes == null ? own : processes.resources().sample(own);
+        sampleListener.accept(sample);
+        windows.sampled(sample);
     }
 
     private static RealTimeHostBuilder hostBuilder(Machinery machinery) {
@@ -163,6 +172,10 @@ public final class RealTimeRun {
         windows.add(listener, components);
     }
 
+    public void listenToSamples(SampleListener listener) {
+        windows.add(listener, warmUp, components.scenario().duration());
+    }
+
     public OperationCounts operations() {
         return counter.counts();
     }
@@ -192,6 +205,7 @@ public final class RealTimeRun {
                 processes.start(() -> isStopped);
             }
             host.run(duration);
+
         } catch (InvariantViolation e) {
             failure = e;
         } catch (IllegalStateException e) {

@@ -4,17 +4,39 @@ import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.measure.WindowSeries;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.scenario.SampleListener;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Connects the {@link WindowListener}s of a run to its operations. */
+/** Connects the {@link WindowListener}s of a run to its operations, and its {@link SampleListener}s to its samples. */
 final class RunWindows {
 
     private final List<WindowListener> listeners = new ArrayList<>();
     private final List<WindowSeries> series = new ArrayList<>();
+
+    private final List<Sampling> samplings = new ArrayList<>();
+    private long sampledNanos;
+
+    private record Sampling(SampleListener listener, long fromNanos, long untilNanos) {}
+
+    /** Adds a listener for the samples that are entirely within a period. */
+    void add(SampleListener listener, Duration from, Duration until) {
+        samplings.add(new Sampling(listener, from.toNanos(), until.toNanos()));
+    }
+
+    /** Called on the sampler's thread, which ends before {@link #finish}. */
+    void sampled(ResourceSample sample) {
+        for (Sampling sampling : samplings) {
+            if (sampledNanos >= sampling.fromNanos && sample.atNanos() <= sampling.untilNanos) {
+                sampling.listener.sampled(sampledNanos, sample);
+            }
+        }
+        sampledNanos = sample.atNanos();
+    }
 
     /** Adds a listener to a run that has not begun. */
     void add(WindowListener listener, RunComponents components) {
@@ -51,5 +73,6 @@ final class RunWindows {
 
     void finish(long nowNanos) {
         series.forEach(one -> one.finish(nowNanos));
+        samplings.forEach(one -> one.listener.end());
     }
 }

@@ -22,11 +22,13 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +133,9 @@ public final class RunResultBuilder {
         result.nodes = List.of();
         result.machines = real.machines();
         result.clusterOverTime = real.clusterOverTime();
-        result.measures = real.measures();
+        SortedMap<String, Number> measures = new TreeMap<>(real.measures());
+        measures.putAll(ResourceValues.of(real));
+        result.measures = measures;
         result.operationsByKind = List.of();
         result.slowestOperations = List.of();
         result.loadSteps = List.of();

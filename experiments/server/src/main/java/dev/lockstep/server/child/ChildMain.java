@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 public final class ChildMain {
     private static final Parent PARENT = new Parent();
     private static final ChildLog LOG = new ChildLog(PARENT);
+    private static final UsageReporter USAGE = new UsageReporter(PARENT);
     private static final CompletableFuture<Frame> PROGRAM = new CompletableFuture<>();
     private static final CompletableFuture<ThreadedGuest> GUEST = new CompletableFuture<>();
 
@@ -53,7 +54,7 @@ public final class ChildMain {
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> PARENT.abort(cause));
         LOG.install();
-        startDaemon("lockstep-usage", new UsageReporter(PARENT));
+        startDaemon("lockstep-usage", USAGE);
         Frame program = PROGRAM.join();
         boolean isServer = program.kind() == Frame.Kind.SERVER;
         ThreadedGuest guest =
@@ -77,6 +78,7 @@ public final class ChildMain {
             Frame frame = PARENT.read();
             switch (frame.kind()) {
                 case SERVER, CLIENT -> PROGRAM.complete(frame);
+                case PROBE_HEAP -> USAGE.requestProbe();
                 case ROUTE -> PARENT.routed(frame);
                 case INVOKE -> threads.execute(() -> deliver(Frames.invoke(frame)));
                 case LOAD_ENDED ->

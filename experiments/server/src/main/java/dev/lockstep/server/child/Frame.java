@@ -33,10 +33,14 @@ public record Frame(Kind kind, List<String> fields) {
         DATAGRAM,
         /** An event for the observers. */
         EVENT,
-        /** The bytes of heap in use, the number of threads, and the bytes allocated so far or -1. */
+        /** The bytes of heap in use, the number of threads, and the bytes allocated so far or a negative number. */
         USAGE,
         /** A garbage collection: its pause in milliseconds or -1, and the bytes of heap after it. */
         COLLECTION,
+        /** To a server: measure the live heap. */
+        PROBE_HEAP,
+        /** The live heap: the probe's duration and CPU time in nanoseconds, the bytes, then classes with their bytes. */
+        HISTOGRAM,
         /** The description of an uncaught exception. */
         UNCAUGHT,
         /** The reason why the scenario cannot run. */

@@ -19,7 +19,9 @@ import java.io.Writer;
 import java.net.InetSocketAddress;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -166,6 +168,7 @@ final class Child {
             case EVENT -> add(Frames.event(frame));
             case USAGE -> meter.reported(frame.number(0), frame.integer(1), frame.number(2));
             case COLLECTION -> meter.collected(frame.number(0), frame.number(1));
+            case HISTOGRAM -> probed(frame);
             case BIND -> binds(frame.integer(0));
             case CONNECT -> {
                 InetSocketAddress entrance =
@@ -183,6 +186,15 @@ final class Child {
             case UNSUPPORTED -> reject(frame.text(0));
             default -> throw new IllegalStateException("unexpected " + frame);
         }
+    }
+
+    private void probed(Frame frame) {
+        Map<String, Long> bytesByClass = new TreeMap<>();
+        for (int field = 3; field < frame.fields().size(); field += 2) {
+            // class loaders may each have a class of the same name
+            bytesByClass.merge(frame.text(field), frame.number(field + 1), Long::sum);
+        }
+        meter.probed(frame.number(0), frame.number(1), frame.number(2), bytesByClass);
     }
 
     private void binds(int port) throws IOException {

@@ -6,6 +6,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.realtime.ProcessMeter;
 import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.server.child.Frame;
 import dev.lockstep.server.child.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,6 +110,11 @@ public final class ChildProcesses implements ProcessCluster {
     @Override
     public void setPaused(int node, boolean isPaused) {
         child(node).signal(isPaused ? "STOP" : "CONT");
+    }
+
+    @Override
+    public void probeHeap(int node) {
+        child(node).send(Frame.of(Frame.Kind.PROBE_HEAP));
     }
 
     @Override

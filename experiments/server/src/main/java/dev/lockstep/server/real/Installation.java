@@ -91,6 +91,8 @@ final class Installation {
         command.add("-javaagent:" + agent + "=" + shared.resolve("jdk"));
         command.add("-Djdk.net.hosts.file=" + shared.resolve("hosts"));
         command.add("-Djava.net.preferIPv4Stack=true");
+        // otherwise the serial collector leaves dead objects in place, which a probe would count
+        command.add("-XX:MarkSweepAlwaysCompactCount=1");
         command.addAll(userOptions(launch, setup.jvmOptions()));
         command.add("-cp");
         command.add(classPath(launch).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));

@@ -1,0 +1,128 @@
+package dev.lockstep.scenario;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
+import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.GarbageUse;
+import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.realtime.ThreadUse;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the resource metrics of a run on real threads or processes. What was not measured is absent. */
+@Internal
+public final class ResourceValues {
+    public static final String PREFIX = "resources.";
+    public static final String CPU = name(ResourceFigure.OPERATION_CPU);
+    public static final String REPLICAS_CPU = name(ResourceFigure.OPERATION_REPLICAS_CPU);
+    public static final String ALLOCATED = name(ResourceFigure.OPERATION_ALLOCATED);
+    public static final String REPLICAS_ALLOCATED = PREFIX + "operation_replicas_allocated_bytes";
+    public static final String LIVE_HEAP = PREFIX + "live_heap_max_mib";
+    public static final String HEAP_TREND = PREFIX + "heap_trend_mib_per_minute";
+    public static final String HEAP_TREND_ERROR = PREFIX + "heap_trend_error_mib_per_minute";
+    public static final String PAUSES = PREFIX + "gc_pauses";
+    public static final String PAUSED = PREFIX + "gc_paused_ms";
+    public static final String LONGEST_PAUSE = PREFIX + "gc_longest_pause_ms";
+    public static final String THREADS = PREFIX + "threads_max";
+
+    private static final double MEBIBYTE = 1 << 20;
+
+    private final RealResult result;
+    private final SortedMap<String, Double> values = new TreeMap<>();
+
+    private ResourceValues(RealResult result) {
+        this.result = result;
+    }
+
+    /** Returns the metric name of a resource's mean. */
+    public static String name(ResourceFigure figure) {
+        return PREFIX + figure.column();
+    }
+
+    /** Returns the values by metric name. */
+    public static SortedMap<String, Double> of(RealResult result) {
+        ResourceValues all = new ResourceValues(result);
+        ResourceMeans.of(result).forEach((figure, mean) -> all.values.put(name(figure), mean));
+        ResourceUse use = result.resources();
+        if (use != null) {
+            all.addCosts(use);
+            all.addPauses(use.garbage());
+            all.addHeap(use);
+            all.measured(ResourceFigure.THREADS).max().ifPresent(max -> all.values.put(THREADS, max));
+        }
+        all.values.values().removeIf(value -> !Double.isFinite(value));
+        return all.values;
+    }
+
+    /** Prefers totals to the means of the samples, which omit the seconds in which no operation succeeded. */
+    private void addCosts(ResourceUse use) {
+        long operations = result.operations().succeeded();
+        if (operations == 0) {
+            return;
+        }
+        ThreadUse replicas =
+                use.replicas().stream().map(ResourceUse.NodeUse::use).reduce(new ThreadUse(0L, 0L), ThreadUse::plus);
+        put(REPLICAS_CPU, replicas.cpuNanos(), NANOS_PER_MICRO * operations);
+        put(REPLICAS_ALLOCATED, replicas.allocatedBytes(), (double) operations);
+        boolean hasProcesses = result.ranOnProcesses();
+        ThreadUse others = use.conductor().plus(use.network());
+        ThreadUse clients = use.clients();
+        ThreadUse all = hasProcesses ? replicas : replicas.plus(clients == null ? others : others.plus(clients));
+        put(CPU, hasProcesses ? replicas.cpuNanos() : use.processCpuNanos(), NANOS_PER_MICRO * operations);
+        put(ALLOCATED, all.allocatedBytes(), (double) operations);
+    }
+
+    private void addPauses(GarbageUse garbage) {
+        put(PAUSES, garbage.pauses(), 1);
+        put(PAUSED, garbage.pausedNanos(), NANOS_PER_MILLI);
+        put(LONGEST_PAUSE, garbage.longestPauseNanos(), NANOS_PER_MILLI);
+        if (Objects.equals(garbage.collections(), 0L) && Objects.equals(garbage.pausedNanos(), 0L)) {
+            values.putIfAbsent(PAUSES, 0.0);
+            values.putIfAbsent(LONGEST_PAUSE, 0.0);
+        }
+    }
+
+    private void addHeap(ResourceUse use) {
+        HeapGrowth.of(result).ifPresent(growth -> {
+            values.put(HEAP_TREND, growth.mebibytesPerMinute());
+            values.put(HEAP_TREND_ERROR, growth.margin());
+        });
+        if (result.ranOnProcesses()) {
+            // a server that was never probed makes the sum NaN, and so absent
+            values.put(
+                    LIVE_HEAP,
+                    use.replicas().stream()
+                            .mapToDouble(server -> result.measures()
+                                    .getOrDefault(ProcessMetric.LIVE_HEAP.of(server.node()), Double.NaN)
+                                    .doubleValue())
+                            .sum());
+        } else {
+            HeapUse last = result.heap();
+            DoubleStream atEnd = last == null ? DoubleStream.empty() : DoubleStream.of(last.bytes() / MEBIBYTE);
+            DoubleStream.concat(measured(ResourceFigure.LIVE_HEAP), atEnd)
+                    .max()
+                    .ifPresent(max -> values.put(LIVE_HEAP, max));
+        }
+    }
+
+    private DoubleStream measured(ResourceFigure figure) {
+        return result.samples().stream()
+                .filter(sample -> sample.atNanos() / NANOS_PER_SECOND > result.measuredFromSeconds())
+                .map(sample -> sample.figures().get(figure))
+                .filter(Objects::nonNull)
+                .mapToDouble(Double::doubleValue);
+    }
+
+    private void put(String name, @Nullable Long total, double per) {
+        if (total != null) {
+            values.put(name, total / per);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.lockstep.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.report.RealReport;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Prediction;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.threshold.Thresholds;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Resources as metrics. A leak is planted in the samples of a short run, because a trend takes 40 s. */
+@Tag("ci")
+class RealResourcesTest {
+    private static final String YAML =
+            "{protocol: raft, nodes: 1, duration: 600ms, options: {electionTimeoutMin: 50ms, electionTimeoutMax: 100ms, heartbeatInterval: 10ms}, workload: {openLoop: {rate: 200, start: 200ms}}}";
+    private static final Scenario SCENARIO = ScenarioTree.parse(YAML).bind();
+    private static final Supplier<RealResult> SHORT = Suppliers.memoize(
+            () -> new RealRun(SCENARIO, 1, Threads.perReplica(), Duration.ZERO).execute(ProgressListener.NONE));
+
+    @TempDir
+    private Path directory;
+
+    /** Returns a minute in which the heap grows at this rate. Its trend has an error of about 4.7. */
+    private static RealResult growing(double mebibytesPerMinute) {
+        List<ResourceSample> samples = IntStream.rangeClosed(2, 11)
+                .mapToObj(probe -> new ResourceSample(
+                        probe * 5_000_000_000L,
+                        Map.of(
+                                ResourceFigure.LIVE_HEAP,
+                                20 + mebibytesPerMinute * probe / 12,
+                                ResourceFigure.RETAINED_HEAP,
+                                1.0)))
+                .toList();
+        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(SHORT.get());
+        tree.put("seconds", 60.0).set("samples", LockstepMapper.json().toTree(samples));
+        return LockstepMapper.json().bind(tree, RealResult.class);
+    }
+
+    private static List<String> summary(RealResult real) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Prediction virtual = Prediction.of(SCENARIO, 1, Duration.ZERO, ProgressListener.NONE, () -> false);
+        RealReport.print(new Comparison(real, virtual), new PrintStream(out, true, StandardCharsets.UTF_8));
+        return out.toString(StandardCharsets.UTF_8).strip().lines().toList();
+    }
+
+    private static boolean meets(RealResult real, String threshold) {
+        Thresholds thresholds = Thresholds.parse(List.of(threshold), MetricRegistry.ofReal(SCENARIO));
+        thresholds.add(real.asRunResult(), "run");
+        return thresholds.areKept();
+    }
+
+    private static String execute(int exitCode, String... arguments) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        String[] all =
+                Stream.concat(Stream.of(arguments), Stream.of("--history=none")).toArray(String[]::new);
+        assertThat(Lockstep.execute(all, out, out)).as("%s", bytes).isEqualTo(exitCode);
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theSummaryOpensWithResourcesAndItsVerdictHasTheLeak() {
+        List<String> lines = summary(growing(80));
+
+        assertThat(lines.subList(0, 6))
+                .map(line -> line.substring(0, line.indexOf("  ")))
+                .containsExactly("CPU per op", "allocation per op", "live heap", "heap trend", "GC pauses", "threads");
+        assertThat(lines).last().asString().endsWith("MEMORY LEAKS: the live heap grows by 80.0 MiB per minute");
+    }
+
+    @Test
+    void aRunWithoutALeakSaysWhatItCouldHaveSeen() {
+        assertThat(String.join("\n", summary(growing(2))))
+                .contains("could have seen a leak of 4.7 MiB per minute", "at least 6 minutes")
+                .doesNotContain("LEAK");
+        assertThat(String.join("\n", summary(SHORT.get()))).contains("40 s can show a leak of 7.4 MiB per minute");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "80, <=0, false",
+        "5, <=0, false",
+        "4, <=0, true",
+        "-4, =0, true",
+        "80, =0, false",
+        "80, <100, true",
+        "80, <70, false"
+    })
+    void aHeapTrendCrossesABoundOnlyBeyondItsError(double growth, String bound, boolean isMet) {
+        assertThat(meets(growing(growth), ResourceValues.HEAP_TREND + bound)).isEqualTo(isMet);
+    }
+
+    @Test
+    void whatWasNotMeasuredIsAbsentAndMeetsNoBound() {
+        assertThat(Metrics.value(SHORT.get(), Metrics.HEAP_TREND)).isEmpty();
+        assertThat(meets(SHORT.get(), ResourceValues.HEAP_TREND + "<1000")).isFalse();
+        assertThat(Metrics.value(SHORT.get(), Metrics.LIVE_HEAP).orElseThrow()).isPositive();
+    }
+
+    @Test
+    void everyValueIsRegistered() {
+        assertThat(MetricRegistry.ofReal(SCENARIO).names())
+                .containsAll(ResourceValues.of(growing(1)).keySet());
+    }
+
+    @Test
+    void javaRejectsAResourceOfASimulation() {
+        RunResult simulated = Runner.run(SCENARIO, 1);
+        Thresholds thresholds =
+                Thresholds.parse(List.of(ResourceValues.LIVE_HEAP + "<1"), MetricRegistry.ofReal(SCENARIO));
+
+        assertThatThrownBy(() -> Metrics.value(simulated, Metrics.LIVE_HEAP)).hasMessageContaining("RealRun");
+        assertThatThrownBy(() -> thresholds.add(simulated, "run")).hasMessageContaining("RealRun");
+        assertThatThrownBy(() -> MetricRegistry.of(SCENARIO).value(simulated, ResourceValues.LIVE_HEAP))
+                .hasMessageContaining("RealRun");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            run      | --seed=1         | --threshold=resources.threads_max<9                 | only by 'lockstep real'
+            sweep    | --set=nodes=1,3  | --threshold=resources.threads_max<9                 | only by 'lockstep real'
+            run      | --seed=1         | --threshold=process.max.threads<9                   | with protocol server
+            real     | --seed=1         | --threshold=process.max.threads<9                   | with protocol server
+            real     | --duration=30s   | --threshold=resources.heap_trend_mib_per_minute<1   | requires 40s after the warm-up
+            real     | --no-leak-check  | --threshold=resources.heap_trend_mib_per_minute<1   | remove --no-leak-check
+            real     | --no-sampling    | --threshold=resources.threads_max<9                 | remove --no-sampling
+            real     | --seed=1         | --threshold=resources.connections<9                 | --transport tcp
+            real     | --seed=1         | --threshold=resources.threads<9 over 5s             | requires 6s after the warm-up
+            real     | --seed=1         | --threshold=resources.threads<9 over 1500ms         | whole seconds
+            real     | --seed=1         | --threshold=resources.gc_pauses<9 over 5s           | only for the whole run
+            """)
+    void aThresholdThatCannotBeMeasuredIsRejected(String command, String option, String threshold, String message)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("scenario.yaml"), YAML);
+
+        assertThat(execute(2, command, file.toString(), option, threshold)).contains(message);
+    }
+
+    @Test
+    void onlyARealCaseOfASuiteHasResources() throws IOException {
+        assertThat(execute(2, "bench", "--suite", suite(false))).contains("real: true");
+        assertThat(execute(1, "bench", "--seeds=1", "--suite", suite(true)))
+                .containsPattern("MISSED +resources.live_heap_max_mib +[\\d.,]+ of under 1");
+    }
+
+    private String suite(boolean isReal) throws IOException {
+        String text = "cases: [{name: one, category: cost, real: " + isReal + ", scenario: " + YAML
+                + ", target: [], acceptable: [], critical: [resources.live_heap_max_mib<1]}]";
+        return Files.writeString(directory.resolve("suite.yaml"), text).toString();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.lockstep.sweep;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.execution.CompilerDirectives;
+import dev.lockstep.metric.ResourceCoverage;
+import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.Instruments;
+import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.Processes;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WarmUp;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+
+/** Executes some cells of a sweep as {@code lockstep real} does with its defaults, and simulates the others. */
+@Internal
+public final class RealArms implements RunExecutor {
+    private static final Instruments INSTRUMENTS = new Instruments(true, null).probingHeap(true);
+
+    private final BitSet real;
+    private final BitSet warmedUp = new BitSet();
+    private volatile Runnable stopper = () -> {};
+    private volatile boolean isStopped;
+
+    /** Creates an executor for one worker, given the indexes of the real cells. */
+    RealArms(BitSet real) {
+        this.real = real;
+        CompilerDirectives.ofJvm().disable();
+    }
+
+    /** Returns what the run of a scenario can measure. */
+    public static ResourceCoverage coverage(Scenario scenario) {
+        return new ResourceCoverage(
+                hasProcesses(scenario) ? scenario.cluster().replicas() : 0,
+                scenario.duration().minus(WarmUp.unmeasured(scenario)),
+                INSTRUMENTS,
+                hasProcesses(scenario),
+                false);
+    }
+
+    static void requireSupported(Scenario scenario) {
+        try {
+            var unused = prepare(scenario, 1);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(scenario.name() + " cannot run in real time: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public SweepRun carryOut(int index, Cell cell, long seed, int worker, ProgressListener progress) {
+        if (!real.get(cell.index())) {
+            return SIMULATED.carryOut(index, cell, seed, worker, progress);
+        }
+        Scenario scenario = cell.scenario();
+        if (!hasProcesses(scenario) && !warmedUp.get(cell.index())) {
+            warmedUp.set(cell.index());
+            WarmUp warmUp = new WarmUp(scenario, seed, Machinery.inMemory(Threads.perReplica()), WarmUp.LONGEST);
+            stoppable(warmUp::stop, () -> warmUp.execute(ProgressListener.NONE));
+        }
+        // the garbage of earlier runs would inflate the first pauses
+        HeapUse.collected();
+        RealRun run = prepare(scenario, seed);
+        RealResult result = stoppable(run::stop, () -> run.execute(ProgressListener.NONE));
+        return new SweepRun(index, cell, result.asRunResult(), scenario.faults(), null, worker, null, result);
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+        stopper.run();
+    }
+
+    /** Runs a task. One that was stopped has no result, because it covers only part of its scenario. */
+    private <T> T stoppable(Runnable stop, Supplier<T> task) {
+        stopper = stop;
+        try {
+            requireRunning();
+            T result = task.get();
+            requireRunning();
+            return result;
+        } finally {
+            stopper = () -> {};
+        }
+    }
+
+    private void requireRunning() {
+        if (isStopped) {
+            throw new CancellationException();
+        }
+    }
+
+    private static RealRun prepare(Scenario scenario, long seed) {
+        Duration unmeasured = WarmUp.unmeasured(scenario);
+        return hasProcesses(scenario)
+                ? RealRun.onProcesses(scenario, seed, Processes.defaults(), unmeasured)
+                : new RealRun(scenario, seed, Machinery.inMemory(Threads.perReplica()), unmeasured, INSTRUMENTS);
+    }
+
+    private static boolean hasProcesses(Scenario scenario) {
+        return scenario.deployment().capabilities().hasProcesses();
+    }
+}
