@@ -7,6 +7,7 @@ import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class BaselineReport {
 
     private final List<CaseComparison> cases;
+    private final List<String> realCases;
     private final String version;
     private final @Nullable CostComparison costs;
 
@@ -33,7 +35,15 @@ public final class BaselineReport {
      * @param costs the simulator's CPU cost compared with the baseline; null if it was not measured
      */
     public BaselineReport(List<CaseComparison> cases, String version, @Nullable CostComparison costs) {
+        this(cases, List.of(), version, costs);
+    }
+
+    /** Creates a report in which the named cases ran on real threads or processes. */
+    @Internal
+    public BaselineReport(
+            List<CaseComparison> cases, List<String> realCases, String version, @Nullable CostComparison costs) {
         this.cases = List.copyOf(cases);
+        this.realCases = List.copyOf(realCases);
         this.version = version;
         this.costs = costs;
     }
@@ -150,8 +160,8 @@ public final class BaselineReport {
         long same = cases.stream()
                 .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
                 .count();
-        long simulated = cases.stream().filter(one -> !one.real()).count();
-        return simulated == 0
+        int simulated = cases.size() - realCases.size();
+        return simulated == 0 && !cases.isEmpty()
                 ? outcome()
                 : same + " of " + simulated + " cases have unchanged fingerprints; " + outcome();
     }
@@ -169,7 +179,7 @@ public final class BaselineReport {
                             + "median over JVMs, bootstrap confidence interval;"
                             + " p: exact Mann-Whitney test, Bonferroni-corrected"));
         }
-        if (cases.stream().anyMatch(CaseComparison::real)) {
+        if (!realCases.isEmpty()) {
             notes.add(new Fact(
                     "real", "a resource is WORSE only if its mean and its best run rose by more than its noise"));
         }
@@ -232,10 +242,10 @@ public final class BaselineReport {
         return table;
     }
 
-    private static String behaviour(CaseComparison one) {
+    private String behaviour(CaseComparison one) {
         if (one.seeds() == 0) {
             return "not run";
-        } else if (one.real()) {
+        } else if (realCases.contains(one.name())) {
             return "real: resources only";
         }
         return one.same() == one.seeds()

@@ -159,6 +159,11 @@ public final class Metrics {
         return value(result.asRunResult(), metric);
     }
 
+    /** Returns whether a run has a certain memory leak. It is also false if the run has no {@link #HEAP_TREND}. */
+    public static boolean leaks(RealResult result) {
+        return ResourceMetrics.showsLeak(result.asRunResult().measures());
+    }
+
     private static Metric resource(String name) {
         return ResourceMetrics.find(name).orElseThrow();
     }

@@ -9,6 +9,7 @@ import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -116,6 +117,15 @@ public final class ResourceMetrics {
         return isResource(name) && name.endsWith(".heap_trend_mib_per_minute")
                 ? Optional.of(name.replace(".heap_trend_", ".heap_trend_error_"))
                 : Optional.empty();
+    }
+
+    /** Returns whether any heap trend among the values of a run exceeds its error, which makes it a certain leak. */
+    public static boolean showsLeak(Map<String, Number> values) {
+        return values.entrySet().stream()
+                .anyMatch(trend -> errorOf(trend.getKey())
+                        .map(values::get)
+                        .filter(error -> trend.getValue().doubleValue() > error.doubleValue())
+                        .isPresent());
     }
 
     /** Returns the message for a resource that is requested of a run that does not measure it. */

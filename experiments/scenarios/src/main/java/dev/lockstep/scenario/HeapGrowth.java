@@ -75,13 +75,6 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
                 : worst(servers.stream().flatMap(Optional::stream));
     }
 
-    /** Returns whether a run has a certain leak. On real processes, one server suffices, even if others have no trend. */
-    public static boolean leaks(RealResult result) {
-        List<Optional<HeapGrowth>> heaps =
-                result.ranOnProcesses() ? ProcessMetric.heapGrowths(result) : List.of(of(result));
-        return heaps.stream().flatMap(Optional::stream).anyMatch(HeapGrowth::isCertain);
-    }
-
     /** Returns the growth of a heap from which nothing is excluded, given its MiB by the seconds since measuring began. */
     @Internal
     public static Optional<HeapGrowth> ofSeries(SortedMap<Double, Double> mebibytes) {

@@ -10,6 +10,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
@@ -17,7 +18,6 @@ import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
 import dev.lockstep.scenario.Comparison;
-import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.Processes;
@@ -288,7 +288,7 @@ final class RealSession {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("latencyCorrelation", LatencyCorrelation.of(comparison.real()));
         fields.put("resourceMetrics", ResourceValues.of(comparison.real()));
-        fields.put("leaks", HeapGrowth.leaks(comparison.real()));
+        fields.put("leaks", Metrics.leaks(comparison.real()));
         ExtendedObject json = new ExtendedObject(renderer.json(comparison), fields);
         session.print(() -> bounds.inJson(json), text -> renderer.print(comparison, text));
         bounds.print(session.messages());
@@ -310,6 +310,6 @@ final class RealSession {
 
     /** Decides whether a leak fails the run. One that nothing forbids only appears in the verdict line. */
     private boolean leakFailsRun(RealResult real) {
-        return HeapGrowth.leaks(real) && bounds.isHeapTrendCrossed();
+        return Metrics.leaks(real) && bounds.isHeapTrendCrossed();
     }
 }

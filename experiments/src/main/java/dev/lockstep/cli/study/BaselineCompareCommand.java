@@ -129,7 +129,8 @@ public final class BaselineCompareCommand extends Subcommand {
         }
 
         private BaselineReport report() {
-            return new BaselineReport(comparison.cases(), baseline.lockstepVersion(), costs.comparison());
+            return new BaselineReport(
+                    comparison.cases(), baseline.realCases(), baseline.lockstepVersion(), costs.comparison());
         }
 
         @Override
@@ -141,6 +142,7 @@ public final class BaselineCompareCommand extends Subcommand {
             json.put("complete", result.isComplete());
             json.put("regression", !isGood());
             json.put("cases", comparison.cases());
+            json.put("realCases", baseline.realCases());
             SweepLines.putChecks(json, result);
             json.put("costs", costs.comparison());
             return json;

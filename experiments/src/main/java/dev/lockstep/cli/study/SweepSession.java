@@ -169,7 +169,12 @@ final class SweepSession {
 
     private void follow(SweepRun run, Recorder recorder, SweepProgress progress) {
         if (execution.isNew(run)) {
-            recorder.completed(run);
+            execution
+                    .takeReal(run)
+                    .ifPresentOrElse(
+                            real -> recorder.add(
+                                    run.cell().scenario(), run.cell().parameters(), real),
+                            () -> recorder.completed(run));
         }
         collector.completed(run);
         thresholds.addSimulated(

@@ -96,6 +96,8 @@ class RealResourcesTest {
     void theSummaryOpensWithResourcesAndItsVerdictHasTheLeak() {
         List<String> lines = summary(growing(80));
 
+        assertThat(Metrics.leaks(growing(80))).isTrue();
+        assertThat(Metrics.leaks(growing(4))).isFalse();
         assertThat(lines.subList(0, 6))
                 .map(line -> line.substring(0, line.indexOf("  ")))
                 .containsExactly("CPU per op", "allocation per op", "live heap", "heap trend", "GC pauses", "threads");

@@ -3,6 +3,7 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
@@ -81,6 +82,15 @@ public record Baseline(
     /** Writes the baseline to a file atomically. */
     public void write(Path file) {
         AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
+    }
+
+    /** Returns the names of the cases that ran on real threads or processes. */
+    @Internal
+    public List<String> realCases() {
+        return cases.stream()
+                .filter(BaselineCase::ranInRealTime)
+                .map(BaselineCase::name)
+                .toList();
     }
 
     /** Returns the scenarios of the baseline, ready to be run again. */

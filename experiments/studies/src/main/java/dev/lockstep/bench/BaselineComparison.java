@@ -93,7 +93,6 @@ public final class BaselineComparison implements SweepSink {
                 newlyFailed,
                 compared.changes(),
                 compared.notes(),
-                before.runs().size() - pairs.size(),
-                before.ranInRealTime());
+                before.runs().size() - pairs.size());
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.RealArms;
@@ -39,6 +40,7 @@ public record BenchCase(
         List<String> critical,
         @Nullable Boolean real) {
 
+    @Internal
     public BenchCase {
         target = List.copyOf(target);
         acceptable = List.copyOf(acceptable);

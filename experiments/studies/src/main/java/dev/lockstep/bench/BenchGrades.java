@@ -1,8 +1,7 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.HeapGrowth;
-import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -59,8 +58,7 @@ public final class BenchGrades implements SweepSink {
     public void completed(SweepRun run) {
         int index = run.cell().index();
         hasRun.set(index);
-        RealResult real = run.real();
-        if (real != null && HeapGrowth.leaks(real)) {
+        if (ResourceMetrics.showsLeak(run.result().measures())) {
             leaks.set(index);
         }
         hasFailed[index] |= !run.result().held();

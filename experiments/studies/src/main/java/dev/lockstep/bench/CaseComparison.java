@@ -12,7 +12,6 @@ import java.util.List;
  * @param changes the metrics that differ, except those for which neither direction is better
  * @param notes metrics that are missing, new, redefined or hard to rate
  * @param missingRuns the number of baseline runs that were not repeated
- * @param real whether the case ran on real threads or processes, so that only its main resources are compared
  */
 public record CaseComparison(
         String name,
@@ -21,24 +20,11 @@ public record CaseComparison(
         int newlyFailed,
         List<Change> changes,
         List<MetricNote> notes,
-        int missingRuns,
-        boolean real) {
+        int missingRuns) {
 
     public CaseComparison {
         changes = List.copyOf(changes);
         notes = List.copyOf(notes);
-    }
-
-    /** Creates the comparison of a simulated case. */
-    public CaseComparison(
-            String name,
-            int seeds,
-            int same,
-            int newlyFailed,
-            List<Change> changes,
-            List<MetricNote> notes,
-            int missingRuns) {
-        this(name, seeds, same, newlyFailed, changes, notes, missingRuns, false);
     }
 
     /** Creates a comparison without notes or missing runs. */

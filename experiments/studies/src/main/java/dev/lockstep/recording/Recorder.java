@@ -78,11 +78,8 @@ public final class Recorder implements SweepSink, AutoCloseable {
 
     @Override
     public void completed(SweepRun run) {
-        RealResult real = run.real();
         if (files != null) {
-            add(
-                    run.cell(),
-                    real == null ? Lines.run(runs, run.cell(), run.result()) : Lines.run(runs, run.cell(), real));
+            add(run.cell(), run.result());
         }
     }
 

@@ -16,7 +16,10 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Executes some cells of a sweep as {@code lockstep real} does with its defaults, and simulates the others. */
@@ -25,6 +28,7 @@ public final class RealArms implements RunExecutor {
     private static final Instruments INSTRUMENTS = new Instruments(true, null).probingHeap(true);
 
     private final BitSet real;
+    private final Map<Integer, RealResult> results = new ConcurrentHashMap<>();
     private final BitSet warmedUp = new BitSet();
     private volatile Runnable stopper = () -> {};
     private volatile boolean isStopped;
@@ -68,7 +72,13 @@ public final class RealArms implements RunExecutor {
         HeapUse.collected();
         RealRun run = prepare(scenario, seed);
         RealResult result = stoppable(run::stop, () -> run.execute(ProgressListener.NONE));
-        return new SweepRun(index, cell, result.asRunResult(), scenario.faults(), null, worker, null, result);
+        results.put(index, result);
+        return new SweepRun(index, cell, result.asRunResult(), scenario.faults(), null, worker);
+    }
+
+    /** Returns the full result of a real run, once. */
+    Optional<RealResult> take(int index) {
+        return Optional.ofNullable(results.remove(index));
     }
 
     @Override

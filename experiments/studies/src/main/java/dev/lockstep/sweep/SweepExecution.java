@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.ShorterRun;
@@ -175,6 +176,12 @@ public final class SweepExecution {
         firstNew = Integer.MAX_VALUE;
         runs.ahead().forEach(early::add);
         return this;
+    }
+
+    /** Returns the full result of a run on real threads or processes, once. It is empty for a simulated run. */
+    @Internal
+    public Optional<RealResult> takeReal(SweepRun run) {
+        return executor instanceof RealArms arms ? arms.take(run.index()) : Optional.empty();
     }
 
     /** Returns whether a reported run is new, as opposed to restored from a stored row. */

@@ -1,7 +1,6 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param capsule the reproduction data if a check failed, or else null
  * @param worker the zero-based index of the executing worker, which is nondeterministic
  * @param heap the heap samples if the run executed with no other run in parallel, or else null
- * @param real the full result if the run was on real threads or processes, or else null
  */
 public record SweepRun(
         int index,
@@ -25,20 +23,7 @@ public record SweepRun(
         FaultPlan faults,
         @Nullable Capsule capsule,
         int worker,
-        @Nullable HeapUse heap,
-        @Nullable RealResult real) {
-
-    /** Creates a simulated run. */
-    public SweepRun(
-            int index,
-            Cell cell,
-            RunResult result,
-            FaultPlan faults,
-            @Nullable Capsule capsule,
-            int worker,
-            @Nullable HeapUse heap) {
-        this(index, cell, result, faults, capsule, worker, heap, null);
-    }
+        @Nullable HeapUse heap) {
 
     /** Creates a run without heap samples. */
     public SweepRun(int index, Cell cell, RunResult result, FaultPlan faults, @Nullable Capsule capsule, int worker) {
@@ -47,6 +32,6 @@ public record SweepRun(
 
     /** Returns a copy with the given heap samples. */
     SweepRun withHeap(HeapUse seen) {
-        return new SweepRun(index, cell, result, faults, capsule, worker, seen, real);
+        return new SweepRun(index, cell, result, faults, capsule, worker, seen);
     }
 }
