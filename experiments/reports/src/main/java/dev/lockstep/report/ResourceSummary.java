@@ -73,13 +73,9 @@ final class ResourceSummary {
                         ? "none"
                         : "in " + ReportNumbers.counted(count.longValue(), "pause") + "; longest "
                                 + text(ResourceValues.LONGEST_PAUSE, " ms");
-        // a probe empties the young generation
+        // a probe empties the young generation, and may shrink the heap
         boolean isProbed = values.containsKey(ResourceValues.name(ResourceFigure.LIVE_HEAP));
-        return item(
-                "GC pauses",
-                ResourceValues.PAUSED,
-                " ms",
-                note + (isProbed ? "; the leak check makes them rarer" : ""));
+        return item("GC pauses", ResourceValues.PAUSED, " ms", note + (isProbed ? "; affected by the leak check" : ""));
     }
 
     private Item item(String label, String name, String unit, String note) {
