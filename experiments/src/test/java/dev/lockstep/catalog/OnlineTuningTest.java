@@ -59,6 +59,23 @@ class OnlineTuningTest {
     }
 
     @Test
+    void raftLeavesValuesThatOnlyTwoChangesTogetherImprove() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                nodes: 5
+                clients: 6
+                network: {topology: {mesh: {delay: 9ms, clientDelay: 1ms}}}
+                disk: {fsync: 3ms}
+                costs: {receiveMessage: 60us, sendMessage: 40us}
+                options: {replication: {maxBatchEntries: 2, pipelineEntries: 2, batchDelay: 15ms}}
+                workload: {closedLoop: {outstanding: 6, operations: {readShare: 0}}}
+                checks: {linearizability: false}
+                """);
+
+        assertThat(finalThroughput(scenario, 210)).isGreaterThan(0.9 * 1_260);
+    }
+
+    @Test
     void theControllerCostsATunedClusterLessThanThreePercent() {
         Scenario tuned = with(
                 new RaftUntuned().scenario(),

@@ -33,6 +33,8 @@ public enum RuntimeFeature {
     FLOW_CONTROL(5),
     /** Controllers see the service times and planned stops of machines, so the balancer drains slow and stopping ones. */
     MACHINE_CONDITIONS(5),
+    /** The tuning controller tries every combination of coarse changes to two options before it rests. */
+    TUNED_PAIRS(5),
     /** A NIC limits what arrives, in addition to what is sent. */
     INBOUND_BANDWIDTH(5),
     /** A full NIC queue delays the messages of in-order links instead of dropping them. */

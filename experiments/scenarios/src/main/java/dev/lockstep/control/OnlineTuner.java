@@ -3,6 +3,7 @@ package dev.lockstep.control;
 import dev.lockstep.control.TuningTrial.Verdict;
 import dev.lockstep.control.search.AlphaSpending;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.node.RuntimeFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,11 +28,12 @@ final class OnlineTuner implements Controller {
     private static final int MAX_ATTEMPTS = 3;
 
     private final ControllerConfig.Tuning config;
+    private final int runtimeRevision;
     private final ClusterChanges clusterChanges = new ClusterChanges();
     private final LoadChanges loadChanges = new LoadChanges();
     private final AlphaSpending levels = new AlphaSpending();
     private List<TunedOption> options = List.of();
-    private TuningMoves moves = new TuningMoves(options);
+    private TuningMoves moves = new TuningMoves(options, false);
     private TuningMetric goal = TuningMetric.THROUGHPUT;
     private TuningMetric underBacklog = TuningMetric.THROUGHPUT;
 
@@ -56,8 +58,9 @@ final class OnlineTuner implements Controller {
     /** The sum of the kept gains since the search began, as a score. */
     private double gained;
 
-    OnlineTuner(ControllerConfig.Tuning config) {
+    OnlineTuner(ControllerConfig.Tuning config, int runtimeRevision) {
         this.config = config;
+        this.runtimeRevision = runtimeRevision;
         this.period = newPeriod();
     }
 
@@ -82,7 +85,7 @@ final class OnlineTuner implements Controller {
 
     private void initialize(Window window) {
         options = TunedOption.of(config.over(), window.liveOptions());
-        moves = new TuningMoves(options);
+        moves = new TuningMoves(options, RuntimeFeature.TUNED_PAIRS.isIn(runtimeRevision));
         underBacklog = window.isOpenLoop() ? TuningMetric.SERVED : TuningMetric.THROUGHPUT;
         boolean seeksLatency = config.goal() == null ? window.isOpenLoop() : config.hasLatencyGoal();
         goal = seeksLatency ? TuningMetric.LATENCY : underBacklog;

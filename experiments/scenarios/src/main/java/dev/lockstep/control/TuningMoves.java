@@ -1,12 +1,16 @@
 package dev.lockstep.control;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.control.search.Domain;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,48 +18,69 @@ import java.util.function.Predicate;
 /**
  * The order in which the tuner tries changes. It goes round the directions until none has helped since the last kept
  * change. A coarse direction is followed for as long as it does no harm, which crosses plateaus, and pairs of options
- * are raised together, in case each limits the other.
+ * are raised together, in case each limits the other. Before it ends, it tries every other combination of coarse changes
+ * to two options. These are many and rarely help, so they wait until nothing else does.
  */
 final class TuningMoves {
 
+    private static final double COARSE_DOWN = 0.25;
+
     private final List<Direction> directions = new ArrayList<>();
 
-    /** The changes that were tried from the best values. Only looked up. */
-    private final Set<Map<String, String>> tried = new HashSet<>();
+    /** The directions in two options that are tried last. */
+    private final List<Direction> pairs = new ArrayList<>();
+
+    /** The directions that remain to be tried from the best values, beginning with the current one. */
+    private final Deque<Direction> remaining = new ArrayDeque<>();
+
+    /** Whether each change that was tried from the best values was harmless. Only looked up. */
+    private final Map<Map<String, String>, Boolean> tried = new HashMap<>();
 
     private Map<String, String> best = new TreeMap<>();
 
     /** The values that the current direction has reached. */
     private Map<String, String> reached = best;
 
-    private int index;
-    private int exhausted;
+    private boolean hasReachedPairs;
 
     private record Step(String path, Function<String, Optional<String>> next) {}
 
     private record Direction(List<Step> steps, boolean continues) {}
 
-    TuningMoves(List<TunedOption> options) {
+    TuningMoves(List<TunedOption> options, boolean triesAllPairs) {
         List<TunedOption> ranges = options.stream()
                 .filter(option -> option.domain() instanceof Domain.Range)
                 .toList();
         ranges.forEach(option -> add(true, new Step(option.path(), option::up)));
         for (TunedOption option : options) {
-            if (option.domain() instanceof Domain.Choices choices) {
-                choices.values().forEach(value -> add(false, new Step(option.path(), any -> Optional.of(value))));
+            if (option.domain() instanceof Domain.Choices) {
+                coarseSteps(option).forEach(step -> add(false, step));
             }
         }
         for (int i = 0; i < options.size(); i++) {
             TunedOption first = options.get(i);
             for (TunedOption second : options.subList(i + 1, options.size())) {
                 add(true, new Step(first.path(), first::up), new Step(second.path(), second::up));
+                if (triesAllPairs) {
+                    Lists.cartesianProduct(coarseSteps(first), coarseSteps(second))
+                            .forEach(steps -> pairs.add(new Direction(steps, true)));
+                }
             }
         }
-        ranges.forEach(option -> add(true, scaling(option, 0.25)));
+        ranges.forEach(option -> add(true, scaling(option, COARSE_DOWN)));
         for (TunedOption option : ranges) {
             add(false, scaling(option, 2));
             add(false, scaling(option, 0.5));
         }
+    }
+
+    /** Returns the steps up and down a range, or to each value of a list. */
+    private static List<Step> coarseSteps(TunedOption option) {
+        return option.domain() instanceof Domain.Choices choices
+                ? choices.values().stream()
+                        .map(value -> new Step(option.path(), any -> Optional.of(value)))
+                        .toList()
+                : List.of(new Step(option.path(), option::up), scaling(option, COARSE_DOWN));
     }
 
     private static Step scaling(TunedOption option, double factor) {
@@ -68,8 +93,7 @@ final class TuningMoves {
 
     /** Begins a search from these values of all options. */
     void restart(Map<String, String> values) {
-        index = 0;
-        moveTo(values);
+        moveTo(values, directions);
     }
 
     Map<String, String> best() {
@@ -78,9 +102,9 @@ final class TuningMoves {
 
     /** Returns the change to try, which is the same until its outcome is reported; empty if the search is over. */
     Optional<Map<String, String>> next(Predicate<Map<String, String>> isValid) {
-        while (exhausted < directions.size()) {
-            Map<String, String> change = step();
-            if (change.isEmpty() || tried.contains(change) || !isValid.test(change)) {
+        while (hasDirection()) {
+            Map<String, String> change = step(remaining.getFirst().steps);
+            if (change.isEmpty() || tried.containsKey(change) || !isValid.test(change)) {
                 nextDirection();
             } else {
                 return Optional.of(change);
@@ -89,10 +113,25 @@ final class TuningMoves {
         return Optional.empty();
     }
 
+    private boolean hasDirection() {
+        if (remaining.isEmpty() && !hasReachedPairs) {
+            hasReachedPairs = true;
+            pairs.stream().sorted(Comparator.comparingLong(this::harmfulSteps)).forEach(remaining::add);
+        }
+        return !remaining.isEmpty();
+    }
+
+    /** Counts the steps that did harm alone. If two options limit each other, neither does. */
+    private long harmfulSteps(Direction direction) {
+        return direction.steps.stream()
+                .filter(step -> !tried.getOrDefault(step(List.of(step)), true))
+                .count();
+    }
+
     /** Returns the differences from the best values after one more step; empty if the direction has ended. */
-    private Map<String, String> step() {
+    private Map<String, String> step(List<Step> steps) {
         Map<String, String> values = new TreeMap<>(reached);
-        for (Step step : directions.get(index).steps) {
+        for (Step step : steps) {
             values.computeIfPresent(
                     step.path, (path, value) -> step.next.apply(value).orElse(value));
         }
@@ -104,12 +143,18 @@ final class TuningMoves {
     }
 
     void kept(Map<String, String> change) {
-        moveTo(with(change));
+        Direction current = remaining.getFirst();
+        List<Direction> order = new ArrayList<>(directions);
+        if (!order.contains(current)) {
+            order.add(0, current);
+        }
+        Collections.rotate(order, -order.indexOf(current));
+        moveTo(with(change), order);
     }
 
     void reverted(Map<String, String> change, boolean wasHarmless) {
-        tried.add(change);
-        if (wasHarmless && directions.get(index).continues) {
+        tried.put(change, wasHarmless);
+        if (wasHarmless && remaining.getFirst().continues) {
             reached = with(change);
         } else {
             nextDirection();
@@ -122,16 +167,17 @@ final class TuningMoves {
         return values;
     }
 
-    private void moveTo(Map<String, String> values) {
+    private void moveTo(Map<String, String> values, List<Direction> order) {
         best = values;
         reached = values;
-        exhausted = 0;
+        remaining.clear();
+        remaining.addAll(order);
+        hasReachedPairs = false;
         tried.clear();
     }
 
     private void nextDirection() {
-        index = (index + 1) % directions.size();
-        exhausted++;
+        remaining.removeFirst();
         reached = best;
     }
 }

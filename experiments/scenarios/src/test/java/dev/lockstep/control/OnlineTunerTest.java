@@ -3,6 +3,7 @@ package dev.lockstep.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.scenario.Scenario;
 import java.lang.reflect.Proxy;
@@ -26,7 +27,7 @@ class OnlineTunerTest {
     private static final class Model {
         final Map<String, String> options = new TreeMap<>(Map.of("a", "16", "b", "16"));
         final List<String> notes = new ArrayList<>();
-        final Controller tuner = ControllerConfig.Tuning.defaults().create();
+        Controller tuner = ControllerConfig.Tuning.defaults().create(RuntimeRevision.LATEST);
         final ToDoubleFunction<Model> throughput;
         Predicate<Map<String, String>> isValid = values -> true;
         int second;
@@ -112,6 +113,41 @@ class OnlineTunerTest {
         Model model = new Model(m -> 100.0 * Math.min(m.option("a"), m.option("b"))).run(600);
 
         assertThat(model.options.values()).containsOnly("1024");
+    }
+
+    /** Returns a throughput that rises only if both options move in the given directions, and is otherwise {@code elsewhere}. */
+    private static Model corner(int signOfA, int signOfB, int elsewhere) {
+        return new Model(m -> {
+            int a = Integer.compare(m.option("a"), 16);
+            int b = Integer.compare(m.option("b"), 16);
+            return a == signOfA && b == signOfB ? 1_500 : a == 0 && b == 0 ? 1_000 : elsewhere;
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,-1,1000", "-1,1,1000", "-1,-1,1000", "1,1,800", "1,-1,800", "-1,1,800", "-1,-1,800"})
+    void itMakesTwoChangesThatHelpOnlyTogetherAndComesToRest(int signOfA, int signOfB, int elsewhere) {
+        Model model = corner(signOfA, signOfB, elsewhere).run(900);
+
+        assertThat(model.throughput.applyAsDouble(model)).isEqualTo(1_500);
+        assertThat(model.notes).last().asString().contains("at rest");
+    }
+
+    @Test
+    void itCombinesAnyValueOfAListWithAnotherChange() {
+        Model model = new Model(m -> m.option("a") == 2 && m.option("b") > 16 ? 1_500 : 1_000);
+        model.tuner =
+                ControllerConfig.Tuning.defaults().withOver("a=2,8,16", "b").create(RuntimeRevision.LATEST);
+
+        assertThat(model.run(300).options).containsEntry("a", "2").containsEntry("b", "64");
+    }
+
+    @Test
+    void beforeRevisionFiveItOnlyRaisesPairs() {
+        Model model = corner(1, -1, 1_000);
+        model.tuner = ControllerConfig.Tuning.defaults().create(4);
+
+        assertThat(model.run(900).count("kept")).isZero();
     }
 
     @Test

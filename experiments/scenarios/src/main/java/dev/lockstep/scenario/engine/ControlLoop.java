@@ -94,7 +94,7 @@ final class ControlLoop implements HostAction {
                     : null;
             try (watch) {
                 if (controller == null) {
-                    controller = config.create();
+                    controller = config.create(components.scenario().effectiveRevision());
                 }
                 controller.control(window, controls);
             }
