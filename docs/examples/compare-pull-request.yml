@@ -1,13 +1,19 @@
 # Copy this workflow to .github/workflows in your protocol's repository.
-# It fails a pull request that regresses a metric of suite.yaml relative to the base branch.
+# It fails a pull request that regresses a metric of suite.yaml relative to the base branch,
+# and posts the comparison as one comment, which later pushes update.
 # Set the repository variable LOCKSTEP_REPOSITORY to Lockstep's repository, as OWNER/NAME.
 name: compare
 on: pull_request
-permissions:
-  contents: read
+permissions: {}
+# One run for each pull request, so that an older push cannot overwrite the comment.
+concurrency:
+  group: compare-${{ github.event.pull_request.number }}
+  cancel-in-progress: true
 jobs:
   compare:
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
@@ -29,17 +35,74 @@ jobs:
       - name: Install Lockstep, which both versions are compiled against
         run: mvn -q install -DskipTests
         working-directory: lockstep
-      - name: Keep what the code before gives
+      - name: Save the baseline of the base branch
         run: |
           mvn -q -f before/pom.xml compile
           lockstep/lockstep --with before baseline save before.json --suite after/suite.yaml
-      - name: Compare the code after
+      - name: Compare the pull request with it
         run: |
           mvn -q -f after/pom.xml compile
-          lockstep/lockstep --with after baseline compare before.json --threshold 5% --report comparison.html
+          lockstep/lockstep --with after baseline compare before.json --threshold 5% --report comparison.html --report comparison.md
       - if: always()
         uses: actions/upload-artifact@v5
         with:
           name: comparison
-          path: comparison.html
+          path: |
+            comparison.html
+            comparison.md
           if-no-files-found: ignore
+          overwrite: true
+  # A separate job, so that the code of the pull request never runs with a token that can write.
+  comment:
+    needs: compare
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      pull-requests: write
+    steps:
+      - uses: actions/download-artifact@v5
+        continue-on-error: true # a failed build leaves no report
+        with:
+          name: comparison
+          path: report
+      - name: Post or update the comment
+        shell: bash
+        env:
+          GH_TOKEN: ${{ github.token }}
+          NUMBER: ${{ github.event.pull_request.number }}
+          COMMIT: ${{ github.event.pull_request.head.sha }}
+          RESULT: ${{ needs.compare.result }}
+          MARKER: <!-- lockstep-comparison -->
+        run: |
+          report=report/comparison.md
+          limit=65000 # bytes; a comment can have 65,536 characters
+          {
+            echo "$MARKER"
+            echo "Comparison of $COMMIT with the base branch: **$RESULT**."
+            echo "[Log and full report]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID)"
+            echo
+            if [ ! -s "$report" ]; then
+              echo "There is no report; see the log."
+            elif [ "$(wc -c <"$report")" -le "$limit" ]; then
+              cat "$report"
+            else
+              printf '%s\n\n' "The report is truncated."
+              head -c "$limit" "$report" | LC_ALL=C sed '$d'
+            fi
+          } >comment.md
+          cat comment.md >>"$GITHUB_STEP_SUMMARY"
+
+          issues="repos/$GITHUB_REPOSITORY/issues"
+          own='.[] | select(.user.login == "github-actions[bot]" and (.body | startswith(env.MARKER))) | .id'
+          id=$(gh api "$issues/$NUMBER/comments" --paginate --jq "$own" | sed -n 1p)
+          if [ -n "$id" ]; then
+            request=("$issues/comments/$id" --method PATCH)
+          else
+            request=("$issues/$NUMBER/comments" --method POST)
+          fi
+          if ! gh api "${request[@]}" --field body=@comment.md --silent 2>error.txt; then
+            cat error.txt >&2
+            grep -q 'Resource not accessible by integration' error.txt || exit 1
+            echo "::warning::The token is read-only, as it is for forks. The comparison is in the summary of this run."
+          fi
