@@ -81,7 +81,7 @@ public interface NodeContext extends LegacyContext {
 
     /**
      * Charges this node the modeled CPU time of {@code times} units of work. Receiving and sending messages are charged
-     * automatically.
+     * automatically. Real threads only count the work, but execute cryptography on request.
      */
     void charge(CpuWork work, int times);
 

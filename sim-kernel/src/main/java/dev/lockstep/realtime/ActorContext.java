@@ -52,6 +52,7 @@ final class ActorContext implements NodeContext, StorageHost {
     private final ExitActions exitActions = new ExitActions();
     private final EnumIndex purposes;
     private final AtomicLongArray work = new AtomicLongArray(CpuWork.values().length);
+    private final @Nullable Cryptography cryptography;
     private int[] drawCounts = new int[0];
     private int incarnation;
     private long startNanos;
@@ -85,6 +86,7 @@ final class ActorContext implements NodeContext, StorageHost {
         clock.step(run.clockOriginNanos());
         syncs = new SlowSyncs(run, delayedInbox);
         timers = new NodeTimers(node);
+        cryptography = run.newCryptography();
         Disks.Disk real = disk.real();
         if (real == null) {
             storage = new SimulatedStorage(node, run.seed(), disk.model(), this);
@@ -303,7 +305,7 @@ final class ActorContext implements NodeContext, StorageHost {
         return DrawKeys.nodeDraw(run.seed(), node, purpose, drawCounts[index]++);
     }
 
-    /** Only counts the work. Its cost is the real CPU time, which is measured instead of modeled. */
+    /** Counts the work, and executes cryptography if the run does. CPU time is measured instead of modeled. */
     @Override
     public void charge(CpuWork kind, int times) {
         if (times < 0) {
@@ -312,6 +314,11 @@ final class ActorContext implements NodeContext, StorageHost {
         probe.charges(kind, times);
         // only the node's thread writes
         work.lazySet(kind.ordinal(), work.get(kind.ordinal()) + times);
+        if (cryptography != null && Cryptography.KINDS.contains(kind)) {
+            for (int i = 0; i < times; i++) {
+                cryptography.execute(kind);
+            }
+        }
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class RealTimeHostBuilder {
     int inboxLimit = Integer.MAX_VALUE;
     FullInbox whenFull = FullInbox.DROP_NEWEST;
     boolean deliversDirectly;
+    boolean executesCryptography;
     IntFunction<TurnProbe> probes = node -> TurnProbe.NONE;
     LongSupplier operations = () -> 0;
     Supplier<Map<ResourceFigure, Double>> latency = Map::of;
@@ -188,6 +189,15 @@ public final class RealTimeHostBuilder {
      */
     public RealTimeHostBuilder deliverDirectly() {
         deliversDirectly = true;
+        return this;
+    }
+
+    /**
+     * Sets whether nodes execute the digests, MACs and signatures that they charge, with the JDK's SHA-256, HMAC-SHA-256
+     * and Ed25519 on 128 bytes. Default: false, in which case they are only counted.
+     */
+    public RealTimeHostBuilder executeCryptography(boolean execute) {
+        executesCryptography = execute;
         return this;
     }
 

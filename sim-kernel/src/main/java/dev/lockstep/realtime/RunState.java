@@ -31,6 +31,7 @@ final class RunState {
     private final int inboxLimit;
     private final FullInbox whenFull;
     private final long lagNanos;
+    private final @Nullable Cryptography cryptography;
     private final BitSet clients = new BitSet();
     /** The number of nodes, which is fixed before any thread starts. */
     private int nodes;
@@ -44,6 +45,13 @@ final class RunState {
         inboxLimit = builder.inboxLimit;
         whenFull = builder.whenFull;
         lagNanos = builder.deliversDirectly ? LAG_NANOS : 0;
+        cryptography = builder.executesCryptography ? Cryptography.create() : null;
+    }
+
+    /** Returns the cryptography for one more node, or null if the run omits it. */
+    @Nullable
+    Cryptography newCryptography() {
+        return cryptography == null ? null : cryptography.copy();
     }
 
     Inbox newInbox(int node) {

@@ -148,6 +148,7 @@ final class RealMetrics {
                     real.hostName(),
                     virtual.virtualSeconds()));
         }
+        sentences.addAll(CryptographyNote.of(real));
         addCompiler(sentences);
         addDrift(sentences);
         return sentences;

@@ -93,6 +93,7 @@ public final class RealReport {
                 .toList());
         report.findings(UndecidedText.lines(real.undecided()));
         report.notes(List.of(LatencyCorrelation.of(real).text()));
+        report.notes(CryptographyNote.of(real));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
         report.section("Metrics").table(summary(real));
         addCharts(report, real, null);

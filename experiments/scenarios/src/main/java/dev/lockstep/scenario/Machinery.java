@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.Disks;
 import dev.lockstep.realtime.FullInbox;
 import dev.lockstep.realtime.Threads;
@@ -16,13 +17,29 @@ import org.jspecify.annotations.Nullable;
  * @param inboxLimit the inbox capacity of each node, beyond which messages from other nodes are dropped; null for
  *     unbounded
  * @param whenFull which message a full inbox drops
+ * @param executesCryptography see {@link #withCryptography}
  */
 public record Machinery(
         Threads threads,
         Transport transport,
         @Nullable Disks disks,
         @Nullable Integer inboxLimit,
-        FullInbox whenFull) {
+        FullInbox whenFull,
+        boolean executesCryptography) {
+
+    /** Use another constructor and {@link #withCryptography}. */
+    @Internal
+    public Machinery {}
+
+    /** Creates machinery that omits cryptography. */
+    public Machinery(
+            Threads threads,
+            Transport transport,
+            @Nullable Disks disks,
+            @Nullable Integer inboxLimit,
+            FullInbox whenFull) {
+        this(threads, transport, disks, inboxLimit, whenFull, false);
+    }
 
     /** Creates machinery in which a full inbox drops the newest message. */
     public Machinery(Threads threads, Transport transport, @Nullable Disks disks, @Nullable Integer inboxLimit) {
@@ -32,6 +49,14 @@ public record Machinery(
     /** Returns machinery with in-memory transport and storage, and unbounded inboxes. */
     public static Machinery inMemory(Threads threads) {
         return new Machinery(threads, Transport.memory(), null, null);
+    }
+
+    /**
+     * Returns a copy in which replicas and clients execute the digests, MACs and signatures that they charge, with the
+     * JDK's algorithms, or only count them, which is the default.
+     */
+    public Machinery withCryptography(boolean executes) {
+        return new Machinery(threads, transport, disks, inboxLimit, whenFull, executes);
     }
 
     @Override

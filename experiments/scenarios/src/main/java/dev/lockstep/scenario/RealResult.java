@@ -392,6 +392,14 @@ public record RealResult(
         return RunResultBuilder.from(this);
     }
 
+    /** Returns whether the run executed or omitted the cryptography that its nodes charged. */
+    public CryptographyUse cryptography() {
+        if (measures.containsKey(CryptographyUse.EXECUTED_METRIC)) {
+            return CryptographyUse.EXECUTED;
+        }
+        return measures.containsKey(CryptographyUse.OMITTED_METRIC) ? CryptographyUse.OMITTED : CryptographyUse.NONE;
+    }
+
     /** Returns whether the nodes were processes of their own. */
     @Internal
     public boolean ranOnProcesses() {

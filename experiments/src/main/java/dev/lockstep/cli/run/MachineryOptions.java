@@ -51,6 +51,12 @@ final class MachineryOptions {
             description = "The message that a full inbox drops: ${COMPLETION-CANDIDATES}. Default: the newest.")
     private @Nullable FullInbox whenFull;
 
+    @Option(
+            names = "--cryptography",
+            description = "Execute the digests, MACs and signatures that nodes charge, with the JDK's algorithms."
+                    + " Default: omit them, on real threads and in the simulation.")
+    private boolean executesCryptography;
+
     @Nullable
     Path storage() {
         return storage;
@@ -72,7 +78,7 @@ final class MachineryOptions {
             warnings.println("safety is not checked: " + storage
                     + " contains state from earlier runs whose events were not recorded");
         }
-        return new Machinery(rest.threads(), rest.transport(), disks, inbox, rest.whenFull());
+        return new Machinery(rest.threads(), rest.transport(), disks, inbox, rest.whenFull(), executesCryptography);
     }
 
     /** Creates the machinery for a warm-up run, which uses in-memory storage. */
@@ -88,7 +94,8 @@ final class MachineryOptions {
                 transport.create(warnings),
                 null,
                 inbox,
-                whenFull == null ? FullInbox.DROP_NEWEST : whenFull);
+                whenFull == null ? FullInbox.DROP_NEWEST : whenFull,
+                executesCryptography);
     }
 
     private Threads threads() {

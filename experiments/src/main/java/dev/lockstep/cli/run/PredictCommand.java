@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.calibration.Authenticators;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -66,9 +65,7 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
     private Scenario calibrated(Scenario scenario) {
         String protocol = scenario.protocol();
         if (costs == null && scenario.process() != null) {
-            return scenario.toBuilder()
-                    .costs(Authenticators.leftOut(scenario.costs()))
-                    .build();
+            return scenario;
         }
         if (costs == null && !Files.exists(Path.of(MeasuredParts.file(protocol)))) {
             session.err()

@@ -24,6 +24,7 @@ final class ProcessOptions {
             "--transport",
             "--inbox",
             "--when-full",
+            "--cryptography",
             "--flame-graph",
             "--no-sampling",
             "--no-leak-check");

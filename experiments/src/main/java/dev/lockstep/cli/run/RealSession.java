@@ -175,7 +175,8 @@ final class RealSession {
             return ExitCode.INTERRUPTED;
         }
         Map<String, String> parameters = RunArtifacts.parameters(options.changes.assignments());
-        recorder.add(simulated, parameters, comparison.virtual().result());
+        recorder.add(
+                comparable(comparison.real()), parameters, comparison.virtual().result());
         recorder.add(onThreads, parameters, comparison.real());
         report(comparison, renderer);
         return exitCode(comparison);
@@ -217,7 +218,7 @@ final class RealSession {
             }
             RealResult real = execute(Objects.requireNonNull(run), metrics);
             run = null;
-            return new Comparison(real, simulate());
+            return new Comparison(real, simulate(comparable(real)));
         } catch (RunFailedException e) {
             throw explained(e);
         } catch (UnsupportedGuestException e) {
@@ -230,11 +231,15 @@ final class RealSession {
         }
     }
 
-    private Prediction simulate() {
+    private Scenario comparable(RealResult real) {
+        return real.cryptography().comparable(simulated);
+    }
+
+    private Prediction simulate(Scenario scenario) {
         long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return Prediction.of(
-                    simulated,
+                    scenario,
                     seed,
                     unmeasured,
                     progress,
@@ -316,7 +321,7 @@ final class RealSession {
                     out.resolve("run.json"),
                     LockstepMapper.json().write(FormatHeader.REAL.prependTo(renderer.json(comparison), version)));
         }
-        session.writeReport(command -> renderer.page(simulated, comparison, bounds, command));
+        session.writeReport(command -> renderer.page(comparable(comparison.real()), comparison, bounds, command));
         options.watch.write(onThreads.name(), instruments, session.messages());
     }
 

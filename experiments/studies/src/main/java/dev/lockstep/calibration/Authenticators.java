@@ -1,33 +1,21 @@
 package dev.lockstep.calibration;
 
 import dev.lockstep.host.CostModel;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
-import java.security.Signature;
+import dev.lockstep.node.CpuWork;
+import dev.lockstep.realtime.Cryptography;
 import java.time.Duration;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
 
-/**
- * Measures the cost of SHA-256, HMAC-SHA-256 and Ed25519 on a short message in this JDK. Nodes only charge for these
- * operations and never compute them, so runs do not reveal their cost.
- */
-public final class Authenticators {
+/** Times the {@link Cryptography} that real threads execute on request. The runs of a calibration omit it. */
+final class Authenticators {
 
-    private static final int MESSAGE_BYTES = 128;
     private static final int BATCHES = 10;
 
-    private interface Work {
-        void once() throws GeneralSecurityException;
-    }
+    private final Cryptography cryptography = Cryptography.create();
+    private final Duration each;
 
-    private Authenticators() {}
-
-    /** Returns the costs with cryptography set to zero, as on real threads, where it is counted but not computed. */
-    public static CostModel leftOut(CostModel costs) {
-        return withCryptoCosts(costs, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    private Authenticators(Duration each) {
+        this.each = each;
     }
 
     /**
@@ -35,56 +23,7 @@ public final class Authenticators {
      * {@code each}.
      */
     static CostModel measured(CostModel costs, Duration each) {
-        try {
-            byte[] message = new byte[MESSAGE_BYTES];
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(digest.digest(), mac.getAlgorithm()));
-            KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            Signature signer = Signature.getInstance("Ed25519");
-            Signature checker = Signature.getInstance("Ed25519");
-            signer.initSign(keys.getPrivate());
-            checker.initVerify(keys.getPublic());
-            signer.update(message);
-            byte[] signature = signer.sign();
-            Duration sign = time(each, () -> {
-                signer.update(message);
-                signer.sign();
-            });
-            Duration check = time(each, () -> {
-                checker.update(message);
-                checker.verify(signature);
-            });
-            // Each result feeds the next input, so that the JIT compiler cannot eliminate the work.
-            return withCryptoCosts(
-                    costs,
-                    time(each, () -> message[0] = digest.digest(message)[0]),
-                    time(each, () -> message[0] = mac.doFinal(message)[0]),
-                    sign,
-                    check);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("these algorithms require JDK 15 or later", e);
-        }
-    }
-
-    /** Returns the time per call in the fastest of several batches. Early batches run before JIT compilation. */
-    private static Duration time(Duration all, Work work) throws GeneralSecurityException {
-        double best = Double.MAX_VALUE;
-        for (int batch = 0; batch < BATCHES; batch++) {
-            long untilNanos = System.nanoTime() + all.toNanos() / BATCHES;
-            long beforeNanos = CpuClock.nanos();
-            int times = 0;
-            do {
-                work.once();
-                times++;
-            } while (System.nanoTime() < untilNanos);
-            best = Math.min(best, (double) (CpuClock.nanos() - beforeNanos) / times);
-        }
-        return Rounded.duration(best);
-    }
-
-    private static CostModel withCryptoCosts(
-            CostModel costs, Duration digest, Duration mac, Duration sign, Duration check) {
+        Authenticators timer = new Authenticators(each);
         return new CostModel(
                 costs.receiveMessage(),
                 costs.receiveByteNanos(),
@@ -93,11 +32,30 @@ public final class Authenticators {
                 costs.timeout(),
                 costs.apply(),
                 costs.snapshotKib(),
-                digest,
-                mac,
-                mac,
-                sign,
-                check,
+                timer.time(CpuWork.DIGEST),
+                timer.time(CpuWork.MAKE_MAC),
+                timer.time(CpuWork.CHECK_MAC),
+                timer.time(CpuWork.SIGN),
+                timer.time(CpuWork.CHECK_SIGNATURE),
                 costs.handle());
+    }
+
+    /**
+     * Returns the median time per call in the later half of several batches. Early batches run before JIT compilation,
+     * and the fastest is faster than a run.
+     */
+    private Duration time(CpuWork kind) {
+        double[] nanos = new double[BATCHES];
+        for (int batch = 0; batch < BATCHES; batch++) {
+            long untilNanos = System.nanoTime() + each.toNanos() / BATCHES;
+            long beforeNanos = CpuClock.nanos();
+            int times = 0;
+            do {
+                cryptography.execute(kind);
+                times++;
+            } while (System.nanoTime() < untilNanos);
+            nanos[batch] = (double) (CpuClock.nanos() - beforeNanos) / times;
+        }
+        return Rounded.duration(new Median().evaluate(nanos, BATCHES / 2, BATCHES / 2));
     }
 }

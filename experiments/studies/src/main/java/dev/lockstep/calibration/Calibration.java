@@ -58,7 +58,7 @@ public record Calibration(
      */
     public Scenario predicting(Scenario scenario, boolean hasFiles) {
         return scenario.toBuilder()
-                .costs(Authenticators.leftOut(costs))
+                .costs(costs)
                 .process(process)
                 .disk(hasFiles ? disk : scenario.disk())
                 .build();

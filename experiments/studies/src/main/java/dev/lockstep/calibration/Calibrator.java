@@ -80,7 +80,8 @@ public final class Calibrator {
     public Calibrator(Scenario base, Supplier<Machinery> machinery, Duration stageTime, Consumer<String> progress) {
         this.checks = base.checks();
         this.base = base.toBuilder().checks(base.checks().withoutAny()).build();
-        this.machinery = machinery;
+        // Cryptography has costs of its own, so it must not become part of those of messages.
+        this.machinery = () -> machinery.get().withCryptography(false);
         this.stageTime = stageTime;
         this.progress = progress;
     }

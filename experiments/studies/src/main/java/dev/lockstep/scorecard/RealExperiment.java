@@ -8,6 +8,7 @@ import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.ProgressListener;
@@ -92,6 +93,9 @@ final class RealExperiment {
             trial.put(Criterion.JVM_CPU, divide(replicas.cpuNanos(), operations * NANOS_PER_MICRO), "not measured");
             trial.put(Criterion.JVM_ALLOCATION, divide(replicas.allocatedBytes(), (double) operations), "not measured");
             trial.put(Criterion.JVM_HEAP, heapBytes > 0 ? heapBytes / MEBIBYTE : null, "not measured");
+            if (result.cryptography() == CryptographyUse.OMITTED) {
+                trial.notes.add("the JVM metrics omit digests, MACs and signatures; real --cryptography executes them");
+            }
             if (use.contendedNanos() != null) {
                 trial.notes.add("other processes competed for the cores during the runs on real threads");
             }

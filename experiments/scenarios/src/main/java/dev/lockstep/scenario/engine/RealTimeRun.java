@@ -11,6 +11,8 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.measure.WindowListener;
+import dev.lockstep.node.CpuWork;
+import dev.lockstep.realtime.Cryptography;
 import dev.lockstep.realtime.Disks;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
@@ -18,6 +20,7 @@ import dev.lockstep.realtime.RealTimeHostBuilder;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
@@ -132,6 +135,7 @@ public final class RealTimeRun {
                 .threads(machinery.threads())
                 .transport(machinery.transport())
                 .deliverDirectly()
+                .executeCryptography(machinery.executesCryptography())
                 .whenInboxIsFull(machinery.whenFull());
         if (machinery.threads() instanceof Threads.Pool pool && pool.threads() > 1) {
             builder.networkThreads(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
@@ -216,10 +220,25 @@ public final class RealTimeRun {
         if (processes != null) {
             metrics.putAll(processes.resources().metrics());
         }
+        addCryptography(metrics);
         String description = processes == null ? machinery.toString() : Processes.DESCRIPTION;
         return components
                 .resultCollector(processes == null ? host.traffic() : processes.traffic(), host.nowNanos())
                 .real(host, description, warmUp, checkedEvents(), stopped, ledger, metrics, usage);
+    }
+
+    private void addCryptography(SortedMap<String, Number> metrics) {
+        long charged = 0;
+        for (int node = 0; node < components.cluster().size(); node++) {
+            for (CpuWork kind : Cryptography.KINDS) {
+                charged += host.work(node, kind);
+            }
+        }
+        if (charged > 0) {
+            metrics.put(
+                    machinery.executesCryptography() ? CryptographyUse.EXECUTED_METRIC : CryptographyUse.OMITTED_METRIC,
+                    charged);
+        }
     }
 
     private ResultCollector.Usage usage() {

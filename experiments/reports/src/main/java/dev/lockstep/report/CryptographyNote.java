@@ -1,0 +1,23 @@
+package dev.lockstep.report;
+
+import dev.lockstep.scenario.RealResult;
+import java.util.List;
+
+/** States whether a run on real threads executed the cryptography that its nodes charged. */
+final class CryptographyNote {
+
+    private CryptographyNote() {}
+
+    /** Returns the note, or none if no node charged any. */
+    static List<String> of(RealResult real) {
+        return switch (real.cryptography()) {
+            case NONE -> List.of();
+            case OMITTED ->
+                List.of("Signatures, MACs and digests are omitted, on real threads and in the compared simulation."
+                        + " --cryptography executes them.");
+            case EXECUTED ->
+                List.of("Signatures, MACs and digests were executed with the JDK's algorithms. The simulation charges"
+                        + " replicas their modeled costs, which 'lockstep calibrate' measures, and clients nothing.");
+        };
+    }
+}

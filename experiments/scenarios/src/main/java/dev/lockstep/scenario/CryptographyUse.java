@@ -1,0 +1,60 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import java.util.List;
+
+/**
+ * What a run on real threads did with the digests, MACs and signatures that its nodes charged.
+ *
+ * @see Machinery#withCryptography
+ * @see RealResult#cryptography
+ */
+public enum CryptographyUse {
+    /** No node charged any during the measurement. */
+    NONE,
+    /** They were only counted, so the measurements lack their cost. */
+    OMITTED,
+    /** They were executed with the JDK's algorithms. */
+    EXECUTED;
+
+    /** The metric that counts the omitted operations of replicas and clients. */
+    @Internal
+    public static final String OMITTED_METRIC = "cryptographyOmitted";
+
+    /** The metric that counts the executed operations of replicas and clients. */
+    @Internal
+    public static final String EXECUTED_METRIC = "cryptographyExecuted";
+
+    private static final String NO_COSTS = "{digest: 0s, makeMac: 0s, checkMac: 0s, sign: 0s, checkSignature: 0s}";
+
+    /**
+     * Returns the scenario to simulate for a comparison with the run. If the run omitted cryptography, it is free on every
+     * replica; otherwise the scenario is unchanged.
+     */
+    public Scenario comparable(Scenario scenario) {
+        if (this != OMITTED) {
+            return scenario;
+        }
+        ObjectNode free = (ObjectNode) LockstepMapper.yaml().readTree(NO_COSTS);
+        ScenarioBuilder builder =
+                scenario.toBuilder().costs(LockstepMapper.yaml().readOver(scenario.costs(), NO_COSTS));
+        List<NodeOverride> overrides = scenario.overrides();
+        if (overrides != null) {
+            builder.overrides(
+                    overrides.stream().map(each -> withCosts(each, free)).toList());
+        }
+        return builder.build();
+    }
+
+    private static NodeOverride withCosts(NodeOverride override, ObjectNode changes) {
+        ObjectNode costs = override.costs();
+        if (costs == null) {
+            return override;
+        }
+        ObjectNode changed = costs.deepCopy().setAll(changes);
+        return new NodeOverride(
+                override.nodes(), override.from(), override.options(), changed, override.disk(), override.live());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.cli.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.LockstepMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class RealCryptographyTest {
+
+    private static final int SIGN_MILLIS = 20;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"real", "predict"})
+    void omittedCryptographyIsReportedAndNotSimulated(String command) throws IOException {
+        assertThat(execute(command, "pbft")).contains("digests are omitted");
+        assertThat(directory.resolve("page.md")).content(UTF_8).contains("digests are omitted");
+        assertThat(json().at("/real/measures/cryptographyOmitted").asLong()).isPositive();
+        assertThat(simulatedLatencyMillis()).isPositive().isLessThan(SIGN_MILLIS);
+    }
+
+    @Test
+    void executedCryptographyIsReportedAndSimulated() throws IOException {
+        assertThat(execute("real", "pbft", "--cryptography")).contains("digests were executed");
+        assertThat(json().at("/real/measures/cryptographyExecuted").asLong()).isPositive();
+        assertThat(simulatedLatencyMillis()).isGreaterThan(SIGN_MILLIS);
+    }
+
+    @Test
+    void aProtocolWithoutCryptographyGetsNoNote() throws IOException {
+        assertThat(execute("real", "raft")).doesNotContain("digests");
+        assertThat(json().toString()).doesNotContain("cryptography");
+    }
+
+    private double simulatedLatencyMillis() throws IOException {
+        return json().at("/virtual/result/latency/p50Millis").asDouble();
+    }
+
+    private JsonNode json() throws IOException {
+        return LockstepMapper.json().readTree(Files.readString(directory.resolve("out/run.json")));
+    }
+
+    private String execute(String command, String protocol, String... more) throws IOException {
+        String options = protocol.equals("pbft") ? "{authentication: SIGNATURES}" : "{}";
+        Path file =
+                Files.writeString(directory.resolve("scenario.yaml"), """
+                protocol: %s
+                options: %s
+                costs: {sign: %dms}
+                workload: {closedLoop: {start: 0s}}
+                duration: 600ms
+                """.formatted(protocol, options, SIGN_MILLIS));
+        List<String> arguments = new ArrayList<>(List.of(command, file.toString(), "--warm-up=0s", "--history=none"));
+        arguments.addAll(List.of("--out=" + directory.resolve("out"), "--report=" + directory.resolve("page.md")));
+        arguments.addAll(List.of(more));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(out, true, UTF_8);
+
+        assertThat(Lockstep.execute(arguments.toArray(String[]::new), stream, stream))
+                .as(() -> out.toString(UTF_8))
+                .isZero();
+        return out.toString(UTF_8);
+    }
+}
