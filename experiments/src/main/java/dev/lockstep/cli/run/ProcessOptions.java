@@ -26,8 +26,7 @@ final class ProcessOptions {
             "--when-full",
             "--cryptography",
             "--flame-graph",
-            "--no-sampling",
-            "--no-leak-check");
+            "--no-sampling");
 
     @Option(
             names = "--jvm-option",

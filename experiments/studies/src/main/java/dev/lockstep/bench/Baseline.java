@@ -3,6 +3,8 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
@@ -82,6 +84,15 @@ public record Baseline(
         AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
     }
 
+    /** Returns the names of the cases that ran on real threads or processes. */
+    @Internal
+    public List<String> realCases() {
+        return cases.stream()
+                .filter(BaselineCase::ranInRealTime)
+                .map(BaselineCase::name)
+                .toList();
+    }
+
     /** Returns the scenarios of the baseline, ready to be run again. */
     public Arms arms() {
         Arms arms = new Arms();
@@ -89,7 +100,12 @@ public record Baseline(
         for (BaselineCase one : cases) {
             JsonNode scenario = hasRevisions ? one.scenario() : StoredRevision.read(one.scenario(), lockstepVersion);
             try {
-                arms.add(one.name(), ScenarioTree.ofStored(scenario).bind());
+                Scenario bound = ScenarioTree.ofStored(scenario).bind();
+                if (one.ranInRealTime()) {
+                    arms.addReal(one.name(), bound);
+                } else {
+                    arms.add(one.name(), bound);
+                }
             } catch (InvalidInputException e) {
                 throw new InvalidInputException("case " + one.name() + ": " + e.getMessage(), e);
             }
