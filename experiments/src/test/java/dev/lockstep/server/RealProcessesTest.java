@@ -92,6 +92,7 @@ final class RealProcessesTest {
             --set=faults=[{diskFull: {node: 0, at: 1s}}]  | faults[0]=full disk
             --set=network.loss=0.1                        | network.loss must not be set
             --set=options.jars=[missing.jar]              | missing.jar
+            --cryptography                                | --cryptography does not apply
             --transport=tcp                               | --transport does not apply
             --jvm-option=-Djdk.net.hosts.file=hosts       | must not be set for real processes
             --storage=.                                   | must be a new or empty directory

@@ -29,6 +29,8 @@ public record ResourceCoverage(
     private static final Duration MIN_SAMPLED = Duration.ofSeconds(2);
 
     private static final Set<String> UNSAMPLED = Set.of(
+            ResourceValues.CRYPTOGRAPHY_EXECUTED,
+            ResourceValues.CRYPTOGRAPHY_OMITTED,
             ResourceValues.CPU,
             ResourceValues.REPLICAS_CPU,
             ResourceValues.ALLOCATED,

@@ -82,7 +82,15 @@ public final class ResourceMetrics {
                             ResourceValues.THREADS,
                             "Peak number of Java threads. On real processes, of all servers together.")
                     .lowerIsBetter()
-                    .absentWhen("there is no sample"));
+                    .absentWhen("there is no sample"),
+            Metric.count(
+                            ResourceValues.CRYPTOGRAPHY_EXECUTED,
+                            "Digests, MACs and signatures that replicas and clients computed or verified.")
+                    .neutral()
+                    .absentWhen("none was charged, or the run omitted them"),
+            Metric.count(ResourceValues.CRYPTOGRAPHY_OMITTED, "Those that they charged, but did not execute.")
+                    .neutral()
+                    .absentWhen("none was charged, or the run executed them"));
 
     /** The main metrics, followed by the mean of each other sampled resource. */
     public static final List<Metric> REGISTERED = Stream.concat(

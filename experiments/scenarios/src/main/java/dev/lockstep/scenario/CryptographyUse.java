@@ -2,7 +2,6 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.Internal;
 import java.util.List;
 
 /**
@@ -18,14 +17,6 @@ public enum CryptographyUse {
     OMITTED,
     /** They were executed with the JDK's algorithms. */
     EXECUTED;
-
-    /** The metric that counts the omitted operations of replicas and clients. */
-    @Internal
-    public static final String OMITTED_METRIC = "cryptographyOmitted";
-
-    /** The metric that counts the executed operations of replicas and clients. */
-    @Internal
-    public static final String EXECUTED_METRIC = "cryptographyExecuted";
 
     private static final String NO_COSTS = "{digest: 0s, makeMac: 0s, checkMac: 0s, sign: 0s, checkSignature: 0s}";
 

@@ -394,10 +394,12 @@ public record RealResult(
 
     /** Returns whether the run executed or omitted the cryptography that its nodes charged. */
     public CryptographyUse cryptography() {
-        if (measures.containsKey(CryptographyUse.EXECUTED_METRIC)) {
+        if (measures.containsKey(ResourceValues.CRYPTOGRAPHY_EXECUTED)) {
             return CryptographyUse.EXECUTED;
         }
-        return measures.containsKey(CryptographyUse.OMITTED_METRIC) ? CryptographyUse.OMITTED : CryptographyUse.NONE;
+        return measures.containsKey(ResourceValues.CRYPTOGRAPHY_OMITTED)
+                ? CryptographyUse.OMITTED
+                : CryptographyUse.NONE;
     }
 
     /** Returns whether the nodes were processes of their own. */

@@ -31,6 +31,8 @@ public final class ResourceValues {
     public static final String PAUSED = PREFIX + "gc_paused_ms";
     public static final String LONGEST_PAUSE = PREFIX + "gc_longest_pause_ms";
     public static final String THREADS = PREFIX + "threads_max";
+    public static final String CRYPTOGRAPHY_EXECUTED = PREFIX + "cryptography_executed";
+    public static final String CRYPTOGRAPHY_OMITTED = PREFIX + "cryptography_omitted";
 
     private static final double MEBIBYTE = 1 << 20;
 

@@ -32,14 +32,16 @@ class RealCryptographyTest {
     void omittedCryptographyIsReportedAndNotSimulated(String command) throws IOException {
         assertThat(execute(command, "pbft")).contains("digests are omitted");
         assertThat(directory.resolve("page.md")).content(UTF_8).contains("digests are omitted");
-        assertThat(json().at("/real/measures/cryptographyOmitted").asLong()).isPositive();
+        assertThat(json().at("/real/measures/resources.cryptography_omitted").asLong())
+                .isPositive();
         assertThat(simulatedLatencyMillis()).isPositive().isLessThan(SIGN_MILLIS);
     }
 
     @Test
     void executedCryptographyIsReportedAndSimulated() throws IOException {
         assertThat(execute("real", "pbft", "--cryptography")).contains("digests were executed");
-        assertThat(json().at("/real/measures/cryptographyExecuted").asLong()).isPositive();
+        assertThat(json().at("/real/measures/resources.cryptography_executed").asLong())
+                .isPositive();
         assertThat(simulatedLatencyMillis()).isGreaterThan(SIGN_MILLIS);
     }
 

@@ -20,13 +20,13 @@ import dev.lockstep.realtime.RealTimeHostBuilder;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.SampleListener;
 import dev.lockstep.scenario.Scenario;
@@ -250,7 +250,9 @@ public final class RealTimeRun {
         }
         if (charged > 0) {
             metrics.put(
-                    machinery.executesCryptography() ? CryptographyUse.EXECUTED_METRIC : CryptographyUse.OMITTED_METRIC,
+                    machinery.executesCryptography()
+                            ? ResourceValues.CRYPTOGRAPHY_EXECUTED
+                            : ResourceValues.CRYPTOGRAPHY_OMITTED,
                     charged);
         }
     }
