@@ -392,6 +392,16 @@ public record RealResult(
         return RunResultBuilder.from(this);
     }
 
+    /** Returns whether the run executed or omitted the cryptography that its nodes charged. */
+    public CryptographyUse cryptography() {
+        if (measures.containsKey(ResourceValues.CRYPTOGRAPHY_EXECUTED)) {
+            return CryptographyUse.EXECUTED;
+        }
+        return measures.containsKey(ResourceValues.CRYPTOGRAPHY_OMITTED)
+                ? CryptographyUse.OMITTED
+                : CryptographyUse.NONE;
+    }
+
     /** Returns whether the nodes were processes of their own. */
     @Internal
     public boolean ranOnProcesses() {

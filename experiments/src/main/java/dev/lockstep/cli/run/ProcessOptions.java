@@ -19,7 +19,14 @@ import picocli.CommandLine.Spec;
 /** The options of {@code real} for whole servers. */
 final class ProcessOptions {
     private static final List<String> OF_THREADS = List.of(
-            "--pool", "--virtual-threads", "--transport", "--inbox", "--when-full", "--flame-graph", "--no-sampling");
+            "--pool",
+            "--virtual-threads",
+            "--transport",
+            "--inbox",
+            "--when-full",
+            "--cryptography",
+            "--flame-graph",
+            "--no-sampling");
 
     @Option(
             names = "--jvm-option",
