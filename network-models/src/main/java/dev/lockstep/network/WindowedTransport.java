@@ -3,7 +3,6 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.random.Mix;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,10 @@ final class WindowedTransport implements Transport {
 
     private final InOrderTransport packets;
     private final WindowedStream.Shared shared;
-    private final Map<Long, WindowedStream> streams = new HashMap<>();
+    private final Map<Long, WindowedStream> streams = new LinkedHashMap<>();
 
     /** The streams from and to each node, by {@link #key}, so that a crash visits only those of its node. */
-    private final Map<Integer, Map<Long, WindowedStream>> byNode = new HashMap<>();
+    private final Map<Integer, Map<Long, WindowedStream>> byNode = new LinkedHashMap<>();
 
     WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
         this.packets = packets;
