@@ -1,6 +1,7 @@
 package dev.lockstep.gossip;
 
 import dev.lockstep.flow.RequestWindow;
+import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.node.Message;
@@ -8,6 +9,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.ClientEvent.Failed;
 import dev.lockstep.protocol.ClientEvent.Succeeded;
 import dev.lockstep.protocol.Cluster;
@@ -79,6 +81,11 @@ public final class PublishingClient implements Node {
             invoke(context, invoke);
         } else if (message instanceof Published published) {
             onPublished(context, published.item());
+        } else if (message instanceof Expired expired && pending.remove(expired.item()) != null) {
+            context.emit(new Abandoned(expired.item(), "the item is too old to be deduplicated"));
+            if (pending.isEmpty()) {
+                context.cancelTimer(ClientTimer.RETRY);
+            }
         }
     }
 

@@ -50,7 +50,9 @@ public enum RuntimeFeature {
     /** The timeout of an operation on a whole server restarts when it gets a connection. */
     TIMEOUT_AFTER_QUEUEING(5),
     /** The final reads of a whole server also run under faults, and for as long as they make progress. */
-    COMPLETE_FINAL_READS(5);
+    COMPLETE_FINAL_READS(5),
+    /** Nodes of {@code rumor} and {@code broadcast} forget old items, and ignore those that are older still. */
+    BOUNDED_DEDUPLICATION(5);
 
     private final int firstRevision;
 

@@ -56,7 +56,9 @@ final class BroadcastAudit extends NodeAudit<BroadcastNode> {
             lazy.set(from, active.contains(from));
         } else if (message instanceof Graft graft) {
             lazy.clear(from);
-            check(effects.hasSent(from, Gossip.class) == node.hasDelivered(graft.id()), "a graft returns the message");
+            check(
+                    effects.hasSent(from, Gossip.class) == (node.remembered(graft.id()) != null),
+                    "a graft returns the message");
         }
     }
 

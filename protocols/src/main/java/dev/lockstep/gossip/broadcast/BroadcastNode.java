@@ -1,7 +1,9 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
+import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Announce;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Disconnect;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.ForwardJoin;
@@ -21,8 +23,10 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Draws;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A node that joins the overlay, maintains its links and forwards messages. */
 @LookupOnly("messages are found by id")
@@ -33,8 +37,11 @@ final class BroadcastNode implements Node {
     private final int self;
     private final Tree tree;
     private final Overlay overlay;
-    /** All delivered messages, as received. */
-    private final Map<Long, Gossip> delivered = new HashMap<>();
+    // The delivered messages, as received, in two generations.
+    private Map<Long, Gossip> delivered = new HashMap<>();
+    private Map<Long, Gossip> deliveredEarlier = Collections.emptyMap();
+    private int generation;
+    private long highestDropped = Generations.NONE_DROPPED;
 
     private boolean shuffling;
 
@@ -57,6 +64,7 @@ final class BroadcastNode implements Node {
     public void timeout(NodeContext context, Timer timer) {
         switch ((BroadcastTimer) timer) {
             case KEEP_ALIVE -> {
+                forgetOldMessages(context);
                 overlay.tick(context);
                 if (overlay.active().size() == 0 && overlay.passive().size() == 0) {
                     join(context);
@@ -93,12 +101,12 @@ final class BroadcastNode implements Node {
         if (message instanceof Gossip gossip) {
             gossip(context, from, gossip);
         } else if (message instanceof Announce announce) {
-            if (!delivered.containsKey(announce.id())) {
+            if (!hasDelivered(announce.id())) {
                 tree.announced(context, from, announce.id());
             }
         } else if (message instanceof Graft graft) {
             tree.grafted(from);
-            Gossip wanted = delivered.get(graft.id());
+            Gossip wanted = remembered(graft.id());
             if (wanted != null) {
                 context.send(from, new Gossip(wanted.id(), wanted.bytes(), wanted.hops() + 1));
             }
@@ -132,15 +140,17 @@ final class BroadcastNode implements Node {
     }
 
     private void publish(NodeContext context, int client, Publish publish) {
-        if (!delivered.containsKey(publish.item())) {
+        if (!hasDelivered(publish.item())) {
             context.emit(new BroadcastEvent.Broadcast(publish.item()));
             deliver(context, self, new Gossip(publish.item(), publish.bytes(), 0));
         }
-        context.send(client, new Published(publish.item()));
+        context.send(
+                client,
+                remembered(publish.item()) == null ? new Expired(publish.item()) : new Published(publish.item()));
     }
 
     private void gossip(NodeContext context, int from, Gossip gossip) {
-        if (!delivered.containsKey(gossip.id())) {
+        if (!hasDelivered(gossip.id())) {
             deliver(context, from, gossip);
             return;
         }
@@ -186,7 +196,25 @@ final class BroadcastNode implements Node {
         return overlay;
     }
 
+    private void forgetOldMessages(NodeContext context) {
+        int current = Generations.current(context);
+        if (current != generation) {
+            generation = current;
+            deliveredEarlier.keySet().forEach(id -> highestDropped = Math.max(highestDropped, id));
+            tree.abandonUpTo(highestDropped);
+            deliveredEarlier = delivered;
+            delivered = new HashMap<>();
+        }
+    }
+
+    @Nullable
+    Gossip remembered(long id) {
+        Gossip recent = delivered.get(id);
+        return recent != null || deliveredEarlier.isEmpty() ? recent : deliveredEarlier.get(id);
+    }
+
+    /** Returns whether a message was delivered, or is too old to be. */
     boolean hasDelivered(long id) {
-        return delivered.containsKey(id);
+        return id <= highestDropped || remembered(id) != null;
     }
 }

@@ -94,6 +94,11 @@ final class Tree {
         found.announcers.add(from);
     }
 
+    /** Stops requesting messages that are too old to be delivered. */
+    void abandonUpTo(long id) {
+        missing.removeIf(entry -> entry.id <= id);
+    }
+
     void grafted(int from) {
         makeEager(from);
     }

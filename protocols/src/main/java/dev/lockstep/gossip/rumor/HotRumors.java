@@ -3,6 +3,7 @@ package dev.lockstep.gossip.rumor;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkBelow;
 
+import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.rumor.RumorOptions.Removal;
 import dev.lockstep.gossip.rumor.RumorOptions.Response;
 import dev.lockstep.node.NodeContext;
@@ -24,7 +25,11 @@ final class HotRumors {
 
     private static final int INITIAL_CAPACITY = 1;
 
-    private final LongSet seen = new LongSet();
+    // The ids of the known rumors, in two generations.
+    private LongSet seen = new LongSet();
+    private @Nullable LongSet seenEarlier;
+    private int generation;
+    private long highestDropped = Generations.NONE_DROPPED;
     private int hot;
     private Rumor[] rumors = new Rumor[INITIAL_CAPACITY];
     /** The cycle in which each hot rumor was learnt. */
@@ -41,7 +46,9 @@ final class HotRumors {
 
     /** Adds a rumor and returns whether it was new. */
     boolean learn(Rumor rumor, long cycle) {
-        if (!seen.add(rumor.id())) {
+        if (isExpired(rumor.id())
+                || (seenEarlier != null && seenEarlier.contains(rumor.id()))
+                || !seen.add(rumor.id())) {
             return false;
         }
         if (hot == rumors.length) {
@@ -59,6 +66,21 @@ final class HotRumors {
         hot++;
         cacheNewest();
         return true;
+    }
+
+    /** Returns whether a rumor is older than those that the node remembers. */
+    boolean isExpired(long rumor) {
+        return rumor <= highestDropped;
+    }
+
+    private void forgetOldRumors(NodeContext context) {
+        int current = Generations.current(context);
+        if (current != generation) {
+            generation = current;
+            highestDropped = seenEarlier == null ? highestDropped : Math.max(highestDropped, seenEarlier.highest());
+            seenEarlier = seen;
+            seen = new LongSet();
+        }
     }
 
     /** Returns whether the node has no hot rumors. */
@@ -129,6 +151,7 @@ final class HotRumors {
      * @return whether a rumor was removed
      */
     boolean endCycle(NodeContext context, RumorOptions options, long endedCycle) {
+        forgetOldRumors(context);
         BitSet lost = null;
         for (int i = 0; i < hot; i++) {
             if (learnt[i] < endedCycle && losesInterest(context, options, i)) {

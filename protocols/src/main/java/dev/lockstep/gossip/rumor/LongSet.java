@@ -1,6 +1,7 @@
 package dev.lockstep.gossip.rumor;
 
 import dev.lockstep.random.Mix;
+import java.util.stream.LongStream;
 
 /**
  * An add-only set of longs. The first element is stored inline and the rest in an open-addressed table. In large runs a
@@ -45,6 +46,15 @@ final class LongSet {
         }
         slots[find(encoded)] = encoded;
         return true;
+    }
+
+    /** Returns the largest value, or {@link Long#MIN_VALUE} if there is none. */
+    long highest() {
+        return LongStream.concat(LongStream.of(first), LongStream.of(slots))
+                .filter(encoded -> encoded != 0)
+                .map(encoded -> encoded < 0 ? encoded : encoded - 1)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /** Returns the slot that holds the value, or the empty slot at which probing ends. */

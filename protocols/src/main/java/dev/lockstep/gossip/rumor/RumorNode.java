@@ -2,6 +2,7 @@ package dev.lockstep.gossip.rumor;
 
 import static dev.lockstep.node.NodeAssertions.check;
 
+import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.PeerChoice;
@@ -123,7 +124,7 @@ final class RumorNode implements Node {
             advanceTo(context, Periods.current(context, options));
         }
         inject(context, rumor);
-        context.send(client, new Published(rumor.id()));
+        context.send(client, known().isExpired(rumor.id()) ? new Expired(rumor.id()) : new Published(rumor.id()));
     }
 
     private void inject(NodeContext context, Rumor rumor) {

@@ -1,0 +1,35 @@
+package dev.lockstep.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdicts;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The gossip protocols that bound their memory by forgetting old items. */
+@Tag("ci")
+class ForgottenItemsTest {
+
+    private static RunResult runWithIsolatedClient(String protocol, int revision) {
+        return Runner.run(
+                Scenario.fromYaml("{protocol: " + protocol + ", nodes: 3, clients: 2, duration: 7m, runtimeRevision: "
+                        + revision + ", workload: {openLoop: {rate: 1, stop: 400s, operations: {readShare: 0}}},"
+                        + " faults: [{isolate: {node: 4, at: 20s, lasts: 6m}}]}"),
+                1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rumor", "broadcast"})
+    void aRequestThatIsTooOldIsAbandonedAndNotAcknowledged(String protocol) {
+        RunResult result = runWithIsolatedClient(protocol, 5);
+
+        Verdicts.assertPassed(result);
+        assertThat(result.operations().abandoned()).isPositive();
+        assertThat(result.operations().pending()).isZero();
+        assertThat(runWithIsolatedClient(protocol, 4).operations().abandoned()).isZero();
+    }
+}
