@@ -60,6 +60,7 @@ final class Architecture {
             "instrument",
             "shrink",
             "state",
+            "memory",
             "story",
             "debug",
             "probe",

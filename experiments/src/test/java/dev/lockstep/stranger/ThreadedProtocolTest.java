@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import org.example.journal.JournalProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,20 @@ class ThreadedProtocolTest {
         int actual = Lockstep.execute(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
         assertThat(actual).as(out.toString(UTF_8) + err.toString(UTF_8)).isEqualTo(exitCode);
         return out.toString(UTF_8);
+    }
+
+    @Test
+    @Tag("ci")
+    void aLeakInAStaticFieldOfAGuestIsNamedWithoutChangingTheRun() {
+        String yaml = "{protocol: journal, nodes: 1, clients: 1, duration: 5m, options: {bug: LEAK},"
+                + " workload: {openLoop: {rate: 4, operations: {readShare: 0, keys: {count: 5}}}}, checks: {leaks: true}}";
+        RunResult leaking = Runner.run(Scenario.fromYaml(yaml), 1);
+        RunResult unchecked = Runner.run(Scenario.fromYaml(yaml.replace("true", "false")), 1);
+
+        assertThat(leaking.violations())
+                .singleElement()
+                .satisfies(violation -> assertThat(violation.detail()).contains("JournalServer.SEEN", "Request"));
+        assertThat(leaking.fingerprint()).isEqualTo(unchecked.fingerprint());
     }
 
     @Test

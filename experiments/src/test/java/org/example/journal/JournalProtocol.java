@@ -22,7 +22,9 @@ public final class JournalProtocol implements Protocol<JournalProtocol.Options> 
         NONE,
         DEADLOCK,
         SOCKET,
-        EXIT
+        EXIT,
+        /** It remembers every request in a static map, instead of journaling it. */
+        LEAK
     }
 
     public record Options(Bug bug) {}

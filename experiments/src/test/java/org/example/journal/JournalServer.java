@@ -6,6 +6,8 @@ import dev.lockstep.threads.ThreadedGuest;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.AsynchronousSocketChannel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +19,8 @@ import org.example.journal.JournalProtocol.Bug;
 @SuppressWarnings("NullAway.Init")
 public final class JournalServer implements ThreadedGuest {
     private static final Logger LOG = Logger.getLogger("journal");
+
+    private static final Map<Long, Message> SEEN = new ConcurrentHashMap<>();
 
     private final Bug bug;
     private final ExecutorService pool = Executors.newFixedThreadPool(2);
@@ -35,6 +39,11 @@ public final class JournalServer implements ThreadedGuest {
     @Override
     public void receive(int from, Message message) throws Exception {
         if (message instanceof JournalProtocol.Request request) {
+            if (bug == Bug.LEAK) {
+                SEEN.put(request.id(), request);
+                services.send(from, new JournalProtocol.Reply(request.id()));
+                return;
+            }
             if (requests.incrementAndGet() == 5) {
                 misbehave();
             }

@@ -18,6 +18,12 @@ process-faults:
     - overload: {at: 4s, lasts: 100ms, nodes: [0, 1]}
     - overload: {at: 5s, lasts: 100ms, count: 2}
   checks: {watchdog: 30s, recovery: 20s, linearizability: true, undecided: REPORT, nodeFailures: CRASH, restartFailedAfter: 1s}
+memory:
+  protocol: raft
+  workload: {openLoop: {rate: 20, stop: 5s}}
+  memory: {limit: 1MiB, restartAfter: 100ms}
+  overrides: [{nodes: [1], memory: {limit: 16KiB}}]
+  checks: {leaks: true}
 disk-faults:
   protocol: raft
   preload: {records: 10}

@@ -146,7 +146,7 @@ public final class FaultInjector {
                 node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.endProcess(node)));
         interceptors.onReadyToExit(
                 node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.exitIfStopping(node)));
-        interceptors.onExit((node, reason) -> host.schedule(host.nowNanos(), at -> injector.exit(node, reason)));
+        interceptors.onExit((node, reason) -> host.schedule(host.nowNanos(), at -> injector.exit(node, reason, null)));
         injector.expect(plan);
         for (Fault fault : plan.faults()) {
             int index = injector.enter(fault, fault, null);
@@ -297,11 +297,16 @@ public final class FaultInjector {
         return mayHaveLostData || open.mayEndProcess();
     }
 
-    /** Records a node's own exit as a crash, so that every check and metric treats the node as down. */
-    private void exit(int node, String reason) {
+    /**
+     * Records an exit that no fault planned as a crash, so that every check and metric treats the node as down.
+     *
+     * @param downtime the time until the node restarts; null if only a fault restarts it
+     */
+    @Internal
+    public void exit(int node, String reason, @Nullable Duration downtime) {
         if (host.isUp(node)) {
-            Fault crash =
-                    new NodeFault.Crash(NodeTarget.node(node), Duration.ofNanos(host.nowNanos()), null, DiskFate.KEEP);
+            Fault crash = new NodeFault.Crash(
+                    NodeTarget.node(node), Duration.ofNanos(host.nowNanos()), downtime, DiskFate.KEEP);
             int index = enter(crash, crash, null);
             entries.get(index).exitReason = reason;
             begin(index);

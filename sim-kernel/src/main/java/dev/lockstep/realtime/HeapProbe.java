@@ -1,15 +1,11 @@
 package dev.lockstep.realtime;
 
-import dev.lockstep.host.Host;
-import dev.lockstep.node.Node;
-import dev.lockstep.node.NodeContext;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +28,18 @@ final class HeapProbe {
 
     private final Termination termination;
     private final List<Object> observers = new ArrayList<>();
-    private final Predicate<Object> isData;
+    private final HeapInspector inspector;
     private final List<NodeHandle> handles;
     private final @Nullable RecordReader reader;
-    private final ObjectGraph withoutNodes = new ObjectGraph(object -> isHost(object) || object instanceof Node);
-    private final ObjectGraph withNodes = new ObjectGraph(HeapProbe::isHost);
 
     HeapProbe(
             RealTimeHostBuilder builder,
-            Predicate<Object> isData,
+            HeapInspector inspector,
             Termination termination,
             List<NodeHandle> handles,
             @Nullable RecordReader reader) {
         this.termination = termination;
-        this.isData = isData;
+        this.inspector = inspector;
         this.handles = handles;
         this.reader = reader;
         observers.addAll(builder.observers);
@@ -66,41 +60,37 @@ final class HeapProbe {
      * Takes the measurements, omitting those that are unavailable. Called by the coordinator while the clock is
      * suspended.
      */
-    Map<ResourceFigure, Double> measure() {
+    Map<ResourceFigure, Double> measure(long nowNanos) {
         Map<ResourceFigure, Double> figures = new EnumMap<>(ResourceFigure.class);
         if (reader != null) {
             reader.awaitIdle(termination::isOver);
         }
         if (!termination.isOver()) {
-            long liveBytes = LiveHeap.bytes();
-            figures.put(ResourceFigure.LIVE_HEAP, liveBytes / MEBIBYTE);
-            retainedBytes(Runtime.getRuntime().maxMemory() - liveBytes)
+            LiveHeap live = LiveHeap.measure();
+            figures.put(ResourceFigure.LIVE_HEAP, live.bytes() / MEBIBYTE);
+            retainedBytes(live, nowNanos)
                     .ifPresent(bytes -> figures.put(ResourceFigure.RETAINED_HEAP, bytes / MEBIBYTE));
         }
         return figures;
     }
 
-    private OptionalLong retainedBytes(long freeBytes) {
-        long maxObjects = freeBytes / TRAVERSAL_BYTES_PER_OBJECT;
+    private OptionalLong retainedBytes(LiveHeap live, long nowNanos) {
+        long maxObjects = (Runtime.getRuntime().maxMemory() - live.bytes()) / TRAVERSAL_BYTES_PER_OBJECT;
         try {
-            List<Object> roots = new ArrayList<>(observers);
-            for (NodeHandle handle : handles) {
-                roots.add(handle.actor().storage());
-                Node node = handle.actor().node();
-                if (node != null) {
-                    roots.addAll(withNodes.find(node, isData));
-                }
-            }
-            return withoutNodes.bytes(roots, objects -> objects < maxObjects && !termination.isOver());
-        } catch (ConcurrentModificationException | LinkageError unreadable) {
-            // a long callback is still running, or a field has a type that is not on the class path
+            return inspector.retainedBytes(new HeapInspector.Heap(
+                    nowNanos,
+                    LiveHeap.isSet("UseCompactObjectHeaders") ? 8 : 12,
+                    LiveHeap.isSet("UseCompressedOops") ? 4 : 8,
+                    live.bytesByClass(),
+                    observers,
+                    handles.stream()
+                            .map(handle -> new HeapInspector.NodeProcess(
+                                    handle.actor().node(), handle.actor().storage()))
+                            .toList(),
+                    objects -> objects < maxObjects && !termination.isOver()));
+        } catch (ConcurrentModificationException unreadable) {
+            // a long callback is still running
             return OptionalLong.empty();
         }
-    }
-
-    private static boolean isHost(Object object) {
-        return object instanceof Host
-                || object instanceof NodeContext
-                || object.getClass().getPackageName().equals(HeapProbe.class.getPackageName());
     }
 }

@@ -2,6 +2,8 @@ package dev.lockstep.realtime;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.management.JMException;
@@ -11,26 +13,31 @@ import javax.management.JMException;
  * include garbage in the old generation, or whole pages. The total of a class histogram does not, and is available even
  * with {@code -XX:+DisableExplicitGC}.
  */
-final class LiveHeap {
+record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
 
     private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
 
     /** The serial collector leaves dead objects in place, except in every fourth full collection. The histogram adds one. */
     private static final int SERIAL_COLLECTIONS = 3;
 
-    private LiveHeap() {}
+    private static final Pattern ROW = Pattern.compile("^ *\\d+: +\\d+ +(\\d+) +(\\S+)", Pattern.MULTILINE);
 
-    /** Returns the size of the live heap. Forces full collections. */
-    static long bytes() {
+    /** Forces full collections. There are no sizes by class if the JVM has no histogram. */
+    static LiveHeap measure() {
         long usedBytes = HeapUse.collected();
         for (int i = 1; i < SERIAL_COLLECTIONS && isSet("UseSerialGC"); i++) {
             usedBytes = HeapUse.collected();
         }
         try {
-            Matcher total = TOTAL.matcher(DiagnosticCommands.execute("gcClassHistogram"));
-            return total.find() ? Long.parseLong(total.group(1)) : usedBytes;
+            String histogram = DiagnosticCommands.execute("gcClassHistogram");
+            Map<String, Long> byClass = new TreeMap<>();
+            ROW.matcher(histogram)
+                    .results()
+                    .forEach(row -> byClass.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum));
+            Matcher total = TOTAL.matcher(histogram);
+            return new LiveHeap(total.find() ? Long.parseLong(total.group(1)) : usedBytes, byClass);
         } catch (JMException notHotSpot) {
-            return usedBytes;
+            return new LiveHeap(usedBytes, Map.of());
         }
     }
 

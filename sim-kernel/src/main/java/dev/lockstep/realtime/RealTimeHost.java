@@ -73,9 +73,9 @@ public final class RealTimeHost implements Host, AutoCloseable {
                 new ObserverNotifier(builder.observers, builder.underTest, record),
                 builder.restartAfterNanos,
                 monitor.probe(TurnProbe.COORDINATOR));
-        heapProbe = builder.isWorkloadData == null
+        heapProbe = builder.heapInspector == null
                 ? null
-                : new HeapProbe(builder, builder.isWorkloadData, run.termination(), handles, reader);
+                : new HeapProbe(builder, builder.heapInspector, run.termination(), handles, reader);
         measureFromNanos = builder.measureFromNanos;
         schedule(measureFromNanos, host -> beginMeasuring());
     }
@@ -395,7 +395,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
 
     private void scheduleProbe(HeapProbe probe, long elapsedNanos) {
         schedule(measureFromNanos + elapsedNanos, host -> {
-            monitor.sampleSuspended(probe::measure);
+            monitor.sampleSuspended(() -> probe.measure(elapsedNanos));
             scheduleProbe(probe, elapsedNanos + HeapProbe.intervalNanos(elapsedNanos));
         });
     }

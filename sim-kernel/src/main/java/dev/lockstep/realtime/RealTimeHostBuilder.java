@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,7 @@ public final class RealTimeHostBuilder {
     Observer recordObserver;
 
     @Nullable
-    Predicate<Object> isWorkloadData;
+    HeapInspector heapInspector;
 
     boolean watchesGarbage;
     long measureFromNanos;
@@ -268,11 +267,11 @@ public final class RealTimeHostBuilder {
      * Adds the live heap size to some {@linkplain #sample samples} of a run that is long enough to reveal a leak. The
      * run is suspended for each probe, and the cost of probing is excluded from its measurements.
      *
-     * @param isData recognizes the objects in nodes that hold the workload's data, whose growth is not a leak
+     * @param inspector measures the part of the heap whose growth is not a leak
      */
     @Internal
-    public RealTimeHostBuilder probeHeap(Predicate<Object> isData) {
-        isWorkloadData = isData;
+    public RealTimeHostBuilder probeHeap(HeapInspector inspector) {
+        heapInspector = inspector;
         return this;
     }
 

@@ -6,6 +6,7 @@ import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.ReplicaLag;
 import dev.lockstep.measure.StaleReads;
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
@@ -252,6 +253,11 @@ public final class CommonMetrics {
             Metric.of("storedBytesPerNode", Metric.Unit.BYTES, "Mean size of a replica's data on disk at the end.")
                     .lowerIsBetter()
                     .absentWhen("the run was on real threads"),
+            MemoryMetrics.MAX_METRIC,
+            MemoryMetrics.MEAN_METRIC,
+            MemoryMetrics.GROWTH_METRIC,
+            MemoryMetrics.LIMIT_SHARE_METRIC,
+            MemoryMetrics.KILLS_METRIC,
             ReplicaLag.MAX_METRIC,
             ReplicaLag.CATCH_UP_METRIC,
             ReplicaLag.LAGGING_METRIC,

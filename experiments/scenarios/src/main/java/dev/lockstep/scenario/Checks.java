@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param restartFailedAfter how long a node that crashed from an exception stays down; null if only a fault restarts
  *     it. Requires {@link NodeFailures#CRASH}
  * @param liveness the check that each client makes progress while a minority may stay faulty; null disables it
+ * @param leaks true if the run fails when a field of a node grows without bound under steady load, or null
  * @param unset internal: the fields that are {@code auto}
  */
 public record Checks(
@@ -49,6 +50,7 @@ public record Checks(
         @Nullable NodeFailures nodeFailures,
         @Nullable Duration restartFailedAfter,
         @Nullable Liveness liveness,
+        @Nullable Boolean leaks,
         @Internal UnsetFields unset) {
 
     private static final String WATCHDOG = "watchdog";
@@ -73,6 +75,7 @@ public record Checks(
                 undecided,
                 nodeFailures,
                 restartFailedAfter,
+                null,
                 null,
                 UnsetFields.NONE);
     }
@@ -107,6 +110,7 @@ public record Checks(
         // normalize, so that a scenario that spells out a default equals one that omits it
         undecided = undecided == UndecidedChecks.REPORT ? null : undecided;
         nodeFailures = nodeFailures == NodeFailures.VIOLATION ? null : nodeFailures;
+        leaks = Boolean.TRUE.equals(leaks) ? true : null;
         if (watchdog != null) {
             Quantities.requirePositive("watchdog", watchdog);
         }
@@ -131,7 +135,7 @@ public record Checks(
      */
     public static Checks defaults() {
         UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
-        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, unset);
+        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, unset);
     }
 
     /** Returns a configuration with every check disabled. */
@@ -214,6 +218,20 @@ public record Checks(
         return RecordCopy.with(this, "liveness", other);
     }
 
+    /**
+     * Returns a copy that does or does not check for memory leaks. The check needs about five minutes of steady load in
+     * virtual time, or 40 seconds on real threads.
+     */
+    public Checks withLeaks(boolean areChecked) {
+        return RecordCopy.with(this, "leaks", areChecked);
+    }
+
+    /** Returns whether {@link #leaks} is set. */
+    @Internal
+    public boolean checksLeaks() {
+        return leaks != null;
+    }
+
     /** Returns a copy that treats undecided checks as specified. */
     public Checks withUndecided(UndecidedChecks policy) {
         return RecordCopy.with(this, "undecided", policy);
@@ -236,6 +254,7 @@ public record Checks(
                 policy,
                 restartAfter,
                 liveness,
+                leaks,
                 unset);
     }
 }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param disk fields of the disk model, or null
  * @param live true if the options change at {@code from} without a restart, or null. They must be
  *     {@linkplain dev.lockstep.protocol.Tunable#live live options}, and take precedence over overrides that are not live
+ * @param memory fields of the memory limit, or null
  */
 public record NodeOverride(
         List<Integer> nodes,
@@ -31,7 +32,8 @@ public record NodeOverride(
         @Nullable ObjectNode options,
         @Nullable ObjectNode costs,
         @Nullable ObjectNode disk,
-        @Nullable Boolean live) {
+        @Nullable Boolean live,
+        @Nullable ObjectNode memory) {
     /** Validates the fields that do not depend on the scenario. */
     @Internal
     public NodeOverride {
@@ -39,13 +41,17 @@ public record NodeOverride(
         options = options == null ? null : options.deepCopy();
         costs = costs == null ? null : costs.deepCopy();
         disk = disk == null ? null : disk.deepCopy();
+        memory = memory == null ? null : memory.deepCopy();
         Quantities.requireNotEmpty("nodes", nodes);
-        if (options == null && costs == null && disk == null) {
-            throw new IllegalArgumentException("options is missing, must be given unless costs or disk is");
+        if (options == null && costs == null && disk == null && memory == null) {
+            throw new IllegalArgumentException("options is missing, must be given unless costs, disk or memory is");
         }
         if (from != null && (costs != null || disk != null)) {
             throw new IllegalArgumentException("from=" + DurationText.format(from)
                     + " must not be set with costs or disk; a slow fault changes their speed during a run");
+        }
+        if (from != null && memory != null) {
+            throw new IllegalArgumentException("from=" + DurationText.format(from) + " must not be set with memory");
         }
         if (from != null) {
             Quantities.requireNotNegative("from", from);
@@ -63,7 +69,7 @@ public record NodeOverride(
             @Nullable ObjectNode options,
             @Nullable ObjectNode costs,
             @Nullable ObjectNode disk) {
-        this(nodes, from, options, costs, disk, null);
+        this(nodes, from, options, costs, disk, null, null);
     }
 
     /**
@@ -85,12 +91,12 @@ public record NodeOverride(
      * upgrade.
      */
     public NodeOverride afterRestartFrom(Duration time) {
-        return new NodeOverride(nodes, time, options, costs, disk);
+        return new NodeOverride(nodes, time, options, costs, disk, null, memory);
     }
 
     /** Returns a copy whose options change at this time of the run, without a restart. */
     public NodeOverride liveFrom(Duration time) {
-        return new NodeOverride(nodes, time, options, costs, disk, true);
+        return new NodeOverride(nodes, time, options, costs, disk, true, memory);
     }
 
     /** Returns whether the options change without a restart. */

@@ -53,6 +53,31 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         return byNode;
     }
 
+    /**
+     * Returns the memory of the replicas that have a limit, by id.
+     *
+     * @throws IllegalArgumentException if an override is invalid; the message names it and its field
+     */
+    public static SortedMap<Integer, Memory> memoryLimits(Scenario scenario) {
+        SortedMap<Integer, Memory> byNode = new TreeMap<>();
+        Memory common = scenario.memory();
+        for (int node = 0; common != null && node < scenario.nodes(); node++) {
+            byNode.put(node, common);
+        }
+        List<NodeOverride> overrides = Objects.requireNonNullElse(scenario.overrides(), List.of());
+        for (int i = 0; i < overrides.size(); i++) {
+            ObjectNode fields = overrides.get(i).memory();
+            if (fields != null) {
+                String path = "overrides[" + i + "].memory";
+                for (int node : overrides.get(i).nodes()) {
+                    byNode.put(node, JsonTrees.bindUnder(path, byNode.getOrDefault(node, Memory.defaults()), fields));
+                }
+            }
+        }
+        byNode.values().removeIf(memory -> memory.limit() == null);
+        return byNode;
+    }
+
     /** Returns the settings of a replica without overrides. */
     static ReplicaSettings of(Scenario scenario, Deployment<?> deployment) {
         return new ReplicaSettings(new TreeMap<>(ImmutableMap.of(0L, deployment)), scenario.costs(), scenario.disk());

@@ -81,6 +81,7 @@ import org.jspecify.annotations.Nullable;
  * @param controllers the controllers that change the cluster while it runs; null for none
  * @param runtimeRevision the revision of simulated behaviour: the flow control of the built-in protocols, and the
  *     schedules, identity hashes and disks of libraries with their own threads; null for the latest
+ * @param memory the memory limit of each replica; null for none
  * @param unset internal: the fields that the user has not set, among those whose default depends on the context
  */
 public record Scenario(
@@ -115,6 +116,7 @@ public record Scenario(
         @Nullable Routing routing,
         @Nullable List<ControllerConfig> controllers,
         @Nullable Integer runtimeRevision,
+        @Nullable Memory memory,
         @Internal UnsetFields unset) {
 
     private static final int MAX_NODES = 1_000_000;
@@ -139,6 +141,7 @@ public record Scenario(
         controllers = controllers == null || controllers.isEmpty() ? null : List.copyOf(controllers);
         ignoredSettings = ignoredSettings == null || ignoredSettings.isEmpty() ? null : List.copyOf(ignoredSettings);
         presetNotes = presetNotes == null || presetNotes.isEmpty() ? null : List.copyOf(presetNotes);
+        memory = memory == null || memory.limit() == null ? null : memory;
         if (routing == null || routing == Routing.AUTO) {
             boolean isByKey =
                     groups > 1 && clients > 0 && (machines != null || KeyOwnership.isUneven(workload, groups));
@@ -211,6 +214,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null,
@@ -445,7 +449,15 @@ public record Scenario(
                 && disk.equals(Disk.defaults())
                 && faults.faults().isEmpty()
                 && administration.isEmpty()
-                && Stream.of(randomFaults, randomAdministration, pauses, process, machines, overrides, controllers)
+                && Stream.of(
+                                randomFaults,
+                                randomAdministration,
+                                pauses,
+                                process,
+                                machines,
+                                overrides,
+                                controllers,
+                                memory)
                         .allMatch(Objects::isNull);
     }
 

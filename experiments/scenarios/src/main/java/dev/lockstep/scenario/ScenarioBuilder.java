@@ -65,6 +65,7 @@ public final class ScenarioBuilder {
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
+    private @Nullable Memory memory;
     private UnsetFields unset = UnsetFields.of("name", "workload", "duration").withAutomatic("eventLimit");
 
     ScenarioBuilder(String protocol) {
@@ -104,6 +105,7 @@ public final class ScenarioBuilder {
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
+        memory = from.memory();
         unset = from.unset();
     }
 
@@ -265,6 +267,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Sets the memory limit of each replica. The default, null, means no limit. */
+    public ScenarioBuilder memory(@Nullable Memory memory) {
+        this.memory = memory;
+        return this;
+    }
+
     /** Sets recurring pauses of each replica, such as GC pauses. The default, null, generates none. */
     public ScenarioBuilder pauses(@Nullable Pauses pauses) {
         this.pauses = pauses;
@@ -403,6 +411,7 @@ public final class ScenarioBuilder {
                 routing,
                 controllers,
                 runtimeRevision,
+                memory,
                 unset);
     }
 }

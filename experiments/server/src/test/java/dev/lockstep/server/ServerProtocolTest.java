@@ -76,6 +76,15 @@ final class ServerProtocolTest {
     }
 
     @Test
+    void theStateOfAServerIsSampledWithoutChangingTheRun() {
+        RunResult sampled = Runner.run(toy("checks.leaks=true"), 1);
+
+        assertThat(sampled.fingerprint()).isEqualTo(Runner.run(toy(), 1).fingerprint());
+        assertThat(sampled.undecided()).anyMatch(part -> part.check().equals("leaks"));
+        assertThat(sampled.measures().get("stateBytesMax").longValue()).isPositive();
+    }
+
+    @Test
     void aCorrectServerPassesEveryCheckAndRepeats() {
         RunResult result = withBug("none");
 

@@ -45,6 +45,7 @@ public final class BottleneckAnalysis implements SweepSink {
             HardwareRules::networkCard,
             HardwareRules::regionLink,
             HardwareRules::disk,
+            HardwareRules::memory,
             SettingRules::batchSize,
             SettingRules::window,
             SettingRules::timeouts,

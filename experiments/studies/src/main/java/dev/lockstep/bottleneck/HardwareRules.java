@@ -1,9 +1,11 @@
 package dev.lockstep.bottleneck;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.RegionLink;
 import dev.lockstep.protocol.Tunable.Limit;
@@ -105,5 +107,27 @@ final class HardwareRules {
             proposals.addAll(TunableChanges.up(observed, Limit.DISK));
         }
         return Optional.of(new Finding("disk", use.isHigh(), use.text("disk", "wrote"), proposals));
+    }
+
+    /** Detects replicas that were killed because they exceeded their memory limit. */
+    static Optional<Finding> memory(ObservedRuns observed) {
+        OptionalDouble use = observed.measure(MemoryMetrics.LIMIT_SHARE);
+        if (use.isEmpty()) {
+            return Optional.empty();
+        }
+        double kills = observed.measure(MemoryMetrics.KILLS).orElse(0);
+        String evidence = String.format(
+                Locale.ROOT,
+                "the largest state reached %.0f %% of its limit, and replicas were killed %.1f times per run",
+                100 * use.getAsDouble(),
+                kills);
+        JsonNode overrides = observed.part("overrides");
+        List<String> unlimited = new ArrayList<>(List.of("memory=null"));
+        if (!overrides.findValues("memory").isEmpty()) {
+            overrides.forEach(override -> ((ObjectNode) override).putObject("memory"));
+            unlimited.add("overrides=" + overrides);
+        }
+        return Optional.of(
+                new Finding("memory", kills > 0, evidence, List.of(new Proposal("no memory limit", unlimited, true))));
     }
 }

@@ -177,6 +177,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                                     .map(fewer -> scenario.toBuilder().overrides(fewer)),
                             Stream.ofNullable(scenario.machines())
                                     .map(some -> scenario.toBuilder().machines(null)),
+                            Stream.ofNullable(scenario.memory())
+                                    .map(some -> scenario.toBuilder().memory(null)),
                             Stream.ofNullable(scenario.preload())
                                     .map(some -> scenario.toBuilder().preload(null)),
                             reset(
@@ -204,6 +206,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                     + (scenario.eventLimit() == plain.eventLimit() ? 0 : 1)
                     + new OverrideSimplifier(scenario).count()
                     + (scenario.machines() == null ? 0 : 1)
+                    + (scenario.memory() == null ? 0 : 1)
                     + (scenario.preload() == null ? 0 : 1);
             return RecordSimplifier.complexity(scenario.options(), plain.options())
                     .plus(RecordSimplifier.complexity(scenario.checks(), plain.checks()))

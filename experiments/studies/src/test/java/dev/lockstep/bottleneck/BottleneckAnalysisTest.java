@@ -66,6 +66,17 @@ class BottleneckAnalysisTest {
     }
 
     @Test
+    void aMemoryLimitThatKillsReplicasIsTheLimit() {
+        Diagnosis diagnosis = diagnose(raft(
+                "workload={closedLoop: {outstanding: 1, thinkTime: 20ms, operations: {readShare: 0, valueSize: 10KiB}}}",
+                "memory.limit=64KiB",
+                "overrides=[{nodes: [2], memory: {limit: 32KiB}}]"));
+
+        assertThat(suspects(diagnosis)).contains("memory");
+        assertThatTheLimitIs("memory", diagnosis);
+    }
+
+    @Test
     void aSaturatedMachineIsASuspectAlthoughNoneOfItsReplicasIs() {
         Scenario shared = raft(
                 "nodes=24",

@@ -46,6 +46,7 @@ class ScorecardFieldsTest {
             "ignoredSettings=[log-level]",
             "presetNotes=[assumed a version]",
             "deadline=3s",
+            "memory={limit: 1GiB}",
             "machines={count: 8}",
             "controllers=[{adaptiveLoad: {successRatio: 99%}}]");
 

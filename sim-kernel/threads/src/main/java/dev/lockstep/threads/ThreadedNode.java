@@ -20,6 +20,8 @@ import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ShutdownHooks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,11 @@ final class ThreadedNode implements NodeWrapper {
     @Override
     public @Nullable Object wrapped() {
         return process == null ? null : process.guest;
+    }
+
+    @Override
+    public SortedMap<String, Object> statics() {
+        return process == null ? new TreeMap<>() : process.incarnation.statics().byClassName();
     }
 
     @Override

@@ -110,6 +110,11 @@ public final class RunChecks {
         }
     }
 
+    /** Adds a check that depends on the host. */
+    public void addOfHost(Invariant check) {
+        add(check, null);
+    }
+
     /** Adds the checks of properties that must hold while no message is lost or late. */
     private void addAccuracy(boolean oneLinkDown) {
         Duration hop = settings.synchronousHop();

@@ -5,6 +5,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class ProcessLimits {
         reject(scenario.groups() > 1, "groups");
         reject(scenario.machines() != null, "machines");
         reject(scenario.process() != null, "process");
+        reject(!ReplicaSettings.memoryLimits(scenario).isEmpty(), "memory");
         reject(scenario.preload() != null, "preload");
         reject(network.loss() > 0, "network.loss");
         reject(network.burstLoss() != null, "network.burstLoss");

@@ -11,6 +11,7 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.measure.WindowListener;
+import dev.lockstep.memory.HeapSuspects;
 import dev.lockstep.realtime.Disks;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
@@ -18,21 +19,26 @@ import dev.lockstep.realtime.RealTimeHostBuilder;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Instruments;
+import dev.lockstep.scenario.LeakSuspects;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.EventStreamChecker;
+import dev.lockstep.scenario.checks.HeapLeakCheck;
 import dev.lockstep.scenario.checks.RunChecks;
 import dev.lockstep.scenario.results.ResultCollector;
-import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,6 +59,7 @@ public final class RealTimeRun {
     private final RealTimeHost host;
     private final @Nullable ProcessRun processes;
     private final OperationCounter counter;
+    private final HeapSuspects suspects;
     private final RunWindows windows = new RunWindows();
     private volatile boolean isStopped;
     private volatile Consumer<ResourceSample> sampleListener = sample -> {};
@@ -79,6 +86,11 @@ public final class RealTimeRun {
         this.components = RunComponents.inRealTime(scenario, seed, warmUp);
         this.processes = settings == null ? null : new ProcessRun(components, settings);
         requireSupportedFaults(scenario);
+        if (!ReplicaSettings.memoryLimits(scenario).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "memory must not be set on real threads, whose nodes share one heap; 'run' applies the limit");
+        }
+        this.suspects = new HeapSuspects(Protocols.named(scenario.protocol()));
         this.checks = new RunChecks(components, disks != null && !disks.areFresh());
         this.machinery = machinery;
         this.warmUp = warmUp;
@@ -101,7 +113,7 @@ public final class RealTimeRun {
             builder.sample(this::sampled).latency(counter::takeLatency);
         }
         if (instruments.probesHeap()) {
-            builder.probeHeap(KeyValueStore.class::isInstance);
+            builder.probeHeap(suspects);
         }
         builder.nodeFailures(scenario.checks().nodeFailurePolicy());
         Duration restart = scenario.checks().restartFailedAfter();
@@ -205,17 +217,41 @@ public final class RealTimeRun {
         ResultCollector.Usage usage = usage();
         InvariantViolation violation = checker.finish(host.nowNanos(), failure == null);
         violation = violation == null ? failure : violation;
-        CheckLedger ledger =
-                violation != null ? checks.cutShort(checker, violation) : checks.completed(checker, this::atEnd);
         ReportedMetrics measured = components.measurements().report(host.nowNanos());
-        if (measured.failure() != null && ledger.violation() == null) {
-            ledger = ledger.failing(atEnd(measured.failure()));
-        }
-        String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
         SortedMap<String, Number> metrics = new TreeMap<>(measured.values());
         if (processes != null) {
             metrics.putAll(processes.resources().metrics());
         }
+        Optional<InvariantViolation> leak = examineHeap(metrics, usage);
+        CheckLedger ledger =
+                violation != null ? checks.cutShort(checker, violation) : checks.completed(checker, this::atEnd);
+        InvariantViolation late = leak.orElse(measured.failure());
+        if (late != null && ledger.violation() == null) {
+            ledger = ledger.failing(atEnd(late));
+        }
+        return result(ledger, metrics, usage);
+    }
+
+    /** Adds what grows to the metrics if the heap leaks, and returns the violation if the scenario checks for that. */
+    private Optional<InvariantViolation> examineHeap(SortedMap<String, Number> metrics, ResultCollector.Usage usage) {
+        RealResult unchecked = result(new CheckLedger(List.of(), List.of(), null, List.of()), metrics, usage);
+        double rate = HeapGrowth.of(unchecked)
+                .filter(HeapGrowth::isCertain)
+                .map(HeapGrowth::mebibytesPerMinute)
+                .orElse(0.0);
+        LeakSuspects named =
+                rate > 0 ? new LeakSuspects(suspects.fields(rate), suspects.classes(rate)) : LeakSuspects.of(unchecked);
+        named.addTo(metrics);
+        if (!components.scenario().checks().checksLeaks()) {
+            return Optional.empty();
+        }
+        HeapLeakCheck check = new HeapLeakCheck(components.scenario(), unchecked, named);
+        checks.addOfHost(check);
+        return check.leak();
+    }
+
+    private RealResult result(CheckLedger ledger, SortedMap<String, Number> metrics, ResultCollector.Usage usage) {
+        String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
         String description = processes == null ? machinery.toString() : Processes.DESCRIPTION;
         return components
                 .resultCollector(processes == null ? host.traffic() : processes.traffic(), host.nowNanos())

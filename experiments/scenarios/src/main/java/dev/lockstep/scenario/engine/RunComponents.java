@@ -145,6 +145,12 @@ final class RunComponents implements CheckedRun {
                 scenario.process() == null ? null : new SharedCoreScheduler(scenario.process(), scenario.nodes(), seed);
     }
 
+    /** Returns the current leader, or a negative number if there is none. */
+    int leader() {
+        String role = roles.leaderRole();
+        return role == null ? -1 : roles.nodeIn(role);
+    }
+
     /** Returns the scheduler of the cores that the nodes share, or null if each has its own machine. */
     @Nullable
     SharedCoreScheduler cores() {
@@ -152,7 +158,7 @@ final class RunComponents implements CheckedRun {
     }
 
     /** Returns when clients stop invoking operations, at the latest at the end of the run. */
-    private Duration loadEnd() {
+    Duration loadEnd() {
         Duration stop = scenario.workload().stop();
         return stop == null || stop.compareTo(runTime()) > 0 ? runTime() : stop;
     }
@@ -361,6 +367,10 @@ final class RunComponents implements CheckedRun {
      * exploration sets that in half of its runs, and so tests both modes.
      */
     private boolean mayShareExecution() {
+        if (scenario.checks().checksLeaks()
+                || !ReplicaSettings.memoryLimits(scenario).isEmpty()) {
+            return false; // each replica must hold its own state to be measured
+        }
         return !scenario.checksLinearizability() || (deployment.usesBuiltInStore() && !scenario.shuffleTies());
     }
 

@@ -63,8 +63,9 @@ final class RunDriver {
         this.factory = factory;
         this.wired = factory.get();
         this.scenario = wired.components().scenario();
-        this.whyInOrder =
-                wired.partitions().obstacle().or(wired.delivery()::obstacle).orElse(null);
+        this.whyInOrder = wired.leaks() != null
+                ? "checks.leaks samples all nodes together"
+                : wired.partitions().obstacle().or(wired.delivery()::obstacle).orElse(null);
     }
 
     Scenario scenario() {
@@ -148,7 +149,7 @@ final class RunDriver {
                     // while running ahead, operations are delivered late
                     windows.advanceTo(simulation.nowNanos());
                 }
-                wired().components().measurements().ofCluster().sample(simulation.nowNanos());
+                wired().sample();
                 progress.reached(simulation.nowNanos(), endNanos, simulation.events());
                 if (simulation.stopReason() == StopReason.STOPPED) {
                     break;

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.Observer;
@@ -281,13 +282,15 @@ public final class SimulatedRun {
                             kernel().hooks().checkActivity(), hungCalls().withStacks(e));
         } catch (CancellationException byListener) {
             throw byListener;
+        } catch (MemoryLimits.Rejected limit) {
+            throw new InvalidInputException(String.valueOf(limit.getMessage()));
         } catch (RuntimeException e) {
             FailedCode.rethrowUnlessViolation(e);
             throw new RunFailedException(scenario().name(), seed(), kernel().nowNanos(), kernel().events(), e);
         } finally {
             driver.close();
         }
-        ReportedMetrics measured = components().measurements().report(kernel().nowNanos());
+        ReportedMetrics measured = driver.wired().metrics();
         if (measured.failure() != null && ledger.violation() == null) {
             ledger = ledger.failing(atEnd(measured.failure()));
             stopped = "VIOLATION";

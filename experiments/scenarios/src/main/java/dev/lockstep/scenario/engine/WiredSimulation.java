@@ -1,20 +1,24 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationBuilder;
 import dev.lockstep.measure.ClientMeasure;
+import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.LeakCheck;
 import dev.lockstep.scenario.checks.RunChecks;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A simulation that is ready to run, with the components and checks that are connected to it. */
 record WiredSimulation(
@@ -22,7 +26,9 @@ record WiredSimulation(
         PartitionPlan partitions,
         RunChecks checks,
         ObserverDelivery delivery,
-        Simulation simulation) {
+        Simulation simulation,
+        @Nullable LeakCheck leaks,
+        MemoryLimits memoryLimits) {
     /**
      * With this interval a long run has only thousands of checkpoints, and a divergence is located to within a fraction
      * of a second.
@@ -50,6 +56,7 @@ record WiredSimulation(
         if (!components.isStepped()) {
             checks.addAccuracyIfIdle();
         }
+        LeakCheck leaks = addLeakCheck(components, checks);
         PartitionPlan partitions = new PartitionPlan(components.scenario());
         boolean isPartitioned = partitions.isPartitioned() && !components.isStepped();
         ObserverDelivery delivery = new ObserverDelivery(components, checks, observers, isPartitioned);
@@ -78,9 +85,47 @@ record WiredSimulation(
         if (components.cores() != null) {
             simulation.hooks().shareCores(components.cores());
         }
-        WiredSimulation wired = new WiredSimulation(components, partitions, checks, delivery, simulation);
+        if (leaks != null) {
+            leaks.watch(simulation);
+        }
+        MemoryLimits limits = new MemoryLimits(components, simulation);
+        limits.start();
+        WiredSimulation wired =
+                new WiredSimulation(components, partitions, checks, delivery, simulation, leaks, limits);
         components.measurements().ofCluster().watchCpu(wired::cpuNanos);
         return wired;
+    }
+
+    private static @Nullable LeakCheck addLeakCheck(RunComponents components, RunChecks checks) {
+        if (!components.scenario().checks().checksLeaks()) {
+            return null;
+        }
+        LeakCheck check = new LeakCheck(
+                components,
+                components.loadEnd(),
+                components::leader,
+                () -> components.injector().activeFaults().stream()
+                        .anyMatch(fault -> !FaultType.of(fault).injectsFaults()));
+        checks.addOfHost(check);
+        return check;
+    }
+
+    /** Takes the samples that are due between two slices of the run. */
+    void sample() {
+        components.measurements().ofCluster().sample(simulation.nowNanos());
+        if (leaks != null) {
+            leaks.sampleIfDue(simulation.nowNanos());
+        }
+    }
+
+    /** Collects the metrics of a run that has ended. */
+    ReportedMetrics metrics() {
+        ReportedMetrics metrics = components.measurements().report(simulation.nowNanos());
+        if (leaks != null) {
+            leaks.report(metrics.values());
+        }
+        memoryLimits.report(metrics.values());
+        return metrics;
     }
 
     private static Simulation build(SimulationBuilder builder, RunComponents components) {

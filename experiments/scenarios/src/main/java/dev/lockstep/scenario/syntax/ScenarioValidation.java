@@ -18,6 +18,7 @@ import dev.lockstep.scenario.LiveOptions;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RandomAdministration;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.workload.KeyOwnership;
@@ -50,6 +51,7 @@ public final class ScenarioValidation {
             scenario.pauses().requireWithinLimit(Math.min(scenario.nodes(), cluster.machines()), scenario.duration());
         }
         LiveOptions.validate(scenario);
+        ReplicaSettings.memoryLimits(scenario);
         checkSynchrony(scenario, deployment);
         checkLiveness(scenario);
         checkWorkloadTimes(scenario);

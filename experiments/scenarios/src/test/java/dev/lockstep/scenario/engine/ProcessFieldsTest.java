@@ -25,11 +25,14 @@ class ProcessFieldsTest {
             network network.topology network.jitter network.bandwidth
             overrides overrides.nodes overrides.from overrides.options overrides.live
             checks checks.invariants checks.watchdog checks.recovery checks.linearizability checks.synchronousHop
-            checks.undecided checks.nodeFailures checks.restartFailedAfter checks.liveness checks.unset
+            checks.undecided checks.nodeFailures checks.restartFailedAfter checks.liveness checks.leaks checks.unset
             """;
 
     /** The note on {@link Processes#SIMULATION_ONLY} covers these by the fields that they override. */
     private static final List<String> NOTED_INDIRECTLY = List.of("overrides.costs", "overrides.disk");
+
+    /** Rejected under the name of the field that it overrides. */
+    private static final String REJECTED_INDIRECTLY = "overrides.memory";
 
     static final List<String> REJECTED = List.of(
             "groups=2",
@@ -37,6 +40,7 @@ class ProcessFieldsTest {
             "process={cores: 2, wakesLate: 0s, replicaWakeUp: 0s, clients: {wakeUp: 0s, callback: 0s},"
                     + " observers: {wakeUp: 0s, callback: 0s}}",
             "preload={size: 1MB}",
+            "memory={limit: 1MiB}",
             "network.loss=0.1",
             "network.burstLoss={meanGood: 1s, meanBad: 10ms}",
             "network.corruption=0.1",
@@ -48,6 +52,7 @@ class ProcessFieldsTest {
         List<String> decided = new ArrayList<>(List.of(APPLIED.split("\\s+")));
         decided.addAll(Processes.SIMULATION_ONLY);
         decided.addAll(NOTED_INDIRECTLY);
+        decided.add(REJECTED_INDIRECTLY);
         REJECTED.forEach(assignment -> decided.add(field(assignment)));
 
         assertThat(Stream.of(

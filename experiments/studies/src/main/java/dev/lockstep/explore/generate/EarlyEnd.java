@@ -77,11 +77,13 @@ public final class EarlyEnd implements Observer {
         boolean endsWithProbe = deployment.isLinearizable()
                 && scenario.checks().liveness() == null
                 && scenario.workload() instanceof Phases;
-        return (endsWithProbe && deployment.capabilities().mayEndEarly()) || maySkipDeadlines(scenario, seed);
+        return !scenario.checks().checksLeaks()
+                && ((endsWithProbe && deployment.capabilities().mayEndEarly()) || maySkipDeadlines(scenario, seed));
     }
 
     static boolean maySkipDeadlines(Scenario scenario, long seed) {
         return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
+                && !scenario.checks().checksLeaks()
                 && scenario.deployment().capabilities().mayEndEarly()
                 && Deployment.of(
                                 scenario.protocol(),

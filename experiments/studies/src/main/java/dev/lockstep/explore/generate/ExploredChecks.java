@@ -171,14 +171,15 @@ final class ExploredChecks {
                 watchdog == null || healed.isZero() ? watchdog : Comparators.max(watchdog, healed.plus(horizon));
         return new Plan(
                 new Checks(
-                        true,
-                        limit,
-                        recovery,
-                        linearizability,
-                        synchronousHop,
-                        requested.undecided(),
-                        requested.nodeFailures(),
-                        requested.restartFailedAfter()),
+                                true,
+                                limit,
+                                recovery,
+                                linearizability,
+                                synchronousHop,
+                                requested.undecided(),
+                                requested.nodeFailures(),
+                                requested.restartFailedAfter())
+                        .withLeaks(requested.checksLeaks()),
                 Stream.of(recovery, limit).filter(Objects::nonNull).reduce(horizon, Comparators::max));
     }
 
@@ -192,13 +193,17 @@ final class ExploredChecks {
                 : model.recoveryBound(healed);
     }
 
+    boolean checksLeaks() {
+        return requested.checksLeaks();
+    }
+
     /** Returns the ways in which a run on a cluster may end. */
     List<Ending> endings(FaultModel model) {
         Scenario cluster = model.scenario();
         Deployment<?> deployment = cluster.deployment();
         List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
-        if (endsQuietly || cluster.clients() == 0 || !servesClients) {
+        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients) {
             return quiet;
         }
         List<Ending> endings = new ArrayList<>(deployment.capabilities().isStateVisible() ? quiet : List.of());

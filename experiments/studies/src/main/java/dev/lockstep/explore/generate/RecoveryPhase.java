@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.scenario.checks.LeakCheck;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
@@ -127,6 +128,9 @@ final class RecoveryPhase {
 
     private ScenarioBuilder endQuietly(Load load) {
         ExploredChecks.Plan plan = checks.plan(deployment, model, healed, hop());
+        if (checks.checksLeaks()) {
+            return endAfterSteadyLoad(load, plan);
+        }
         Duration loadStop = ending == Ending.SILENT ? times.healAt() : settled().plus(tail());
         Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
         List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
@@ -139,6 +143,15 @@ final class RecoveryPhase {
                     .plus(tail());
         }
         return builder(phases, plan).duration(end.plusSeconds(1));
+    }
+
+    /** Ends with enough steady load to show a leak, including one that the faults have started. */
+    private ScenarioBuilder endAfterSteadyLoad(Load load, ExploredChecks.Plan plan) {
+        Duration from = settled().plus(tail());
+        Duration loadStop = from.plus(Comparators.max(LeakCheck.ENOUGH, from.multipliedBy(3)));
+        List<Workload> phases = new ArrayList<>(load.until(from, loads));
+        phases.add(loads.sustained(from, loadStop));
+        return builder(phases, plan).duration(loadStop.plus(plan.horizon()).plus(tail()));
     }
 
     /** A request could rescue a stuck replica, so a silent run first gives the checks time to notice one. */

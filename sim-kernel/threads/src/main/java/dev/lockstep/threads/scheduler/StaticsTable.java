@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The static fields of all classes in one incarnation. Classes are initialized as in JLS §12.4.2, under a simulated monitor. */
@@ -23,6 +25,17 @@ public final class StaticsTable {
     @Nullable
     ClassStatics[] initialized() {
         return initialized;
+    }
+
+    /** Returns the static fields of the initialized classes. */
+    public SortedMap<String, Object> byClassName() {
+        SortedMap<String, Object> all = new TreeMap<>();
+        for (ClassStatics statics : initialized) {
+            if (statics != null) {
+                all.put(statics.className(), statics);
+            }
+        }
+        return all;
     }
 
     /**

@@ -1,0 +1,176 @@
+package dev.lockstep.memory;
+
+import com.google.common.collect.Sets;
+import dev.lockstep.node.Node;
+import dev.lockstep.realtime.HeapInspector;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the heap of a run on real threads from probe to probe, to name the classes and fields that grow. It subtracts
+ * what grows by design: the state of checks and metrics, the nodes' storage and the workload's data.
+ */
+public final class HeapSuspects implements HeapInspector {
+
+    private static final double MEBIBYTE = 1 << 20;
+    private static final int MIN_PROBES = 5;
+    private static final int MAX_NODES = 48;
+    private static final int MAX_NAMES = 3;
+    private static final long SMALLEST_CLASS_BYTES = 2048;
+
+    /** A field, or a class of the JDK, is named if it has this fraction of the heap's growth. */
+    private static final double MIN_FRACTION = 0.1;
+
+    private final Object protocol;
+    private final List<Long> times = new ArrayList<>();
+    private final List<Map<String, Long>> classes = new ArrayList<>();
+    private final SortedMap<Integer, SizeHistory> nodes = new TreeMap<>();
+    private final Map<Integer, Integer> identities = new HashMap<>();
+    private final SizeHistory shared = new SizeHistory();
+    private @Nullable NodeSizes sizes;
+
+    public HeapSuspects(Object protocol) {
+        this.protocol = protocol;
+    }
+
+    @Override
+    public OptionalLong retainedBytes(Heap heap) {
+        HeapLayout layout = new HeapLayout(heap.headerBytes(), heap.referenceBytes(), false);
+        Map<String, Long> rest = new HashMap<>(heap.bytesByClass());
+        ObjectGraph retained = new ObjectGraph(layout, Node.class::isInstance)
+                .reportingTo((name, bytes) -> rest.merge(name, -bytes, Long::sum));
+        heap.observers().forEach(observer -> retained.add("", observer));
+        for (NodeProcess process : heap.processes()) {
+            retained.add("", process.storage());
+            workloadData(layout, process.node()).forEach(data -> retained.add("", data));
+        }
+        sampleNodes(layout, heap);
+        List.of(times, classes, nodes, shared).forEach(own -> retained.add("", own));
+        Optional<FieldSize> total = retained.measure(heap.mayContinue());
+        if (total.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        rest.values().removeIf(bytes -> bytes < SMALLEST_CLASS_BYTES);
+        times.add(heap.nanos());
+        classes.add(new HashMap<>(rest));
+        return OptionalLong.of(total.get().totalBytes());
+    }
+
+    /** Returns the built-in stores of a node, which are among the first objects that it refers to. */
+    private static Set<Object> workloadData(HeapLayout layout, @Nullable Node node) {
+        Set<Object> found = Sets.newIdentityHashSet();
+        if (node != null) {
+            ObjectGraph graph = new ObjectGraph(layout, object -> {
+                if (NodeSizes.isWorkloadData(object)) {
+                    found.add(object);
+                }
+                return NodeSizes.isWorkloadData(object)
+                        || ObjectGraph.isLargeContainer(object)
+                        || ClassLayout.of(object.getClass()).isOutsideNodes();
+            });
+            graph.add("", node);
+            graph.measure(references -> references < 10_000);
+        }
+        return found;
+    }
+
+    private void sampleNodes(HeapLayout layout, Heap heap) {
+        NodeSizes meter = sizes == null ? new NodeSizes(layout) : sizes;
+        sizes = meter;
+        for (int id = 0; id < Math.min(MAX_NODES, heap.processes().size()); id++) {
+            NodeProcess process = heap.processes().get(id);
+            Node node = process.node();
+            if (node != null) {
+                // the identity hash shows a restart without retaining the old node
+                Integer identity = System.identityHashCode(node);
+                if (!identity.equals(identities.put(id, identity))) {
+                    nodes.remove(id);
+                }
+                SizeHistory history = nodes.computeIfAbsent(id, key -> new SizeHistory());
+                meter.of(node, process.storage()).ifPresent(fields -> history.add(heap.nanos(), fields));
+            }
+        }
+        meter.ofShared(protocol).ifPresent(fields -> shared.add(heap.nanos(), fields));
+    }
+
+    /**
+     * Returns the growth of the fields that have a good part of a leak, summed over the nodes, in MiB per minute. Each
+     * name has the form {@code path (ElementClass)}.
+     */
+    public SortedMap<String, Double> fields(double leakMebibytesPerMinute) {
+        Map<String, Double> rates = new TreeMap<>();
+        List<SizeHistory> all = new ArrayList<>(nodes.values());
+        all.add(shared);
+        all.stream()
+                .filter(history -> history.samples() >= MIN_PROBES)
+                .flatMap(history -> history.risingFields().stream())
+                .forEach(growth -> rates.merge(
+                        growth.field() + " (" + growth.elementClass() + ")",
+                        growth.bytesPerMinute() / MEBIBYTE,
+                        Double::sum));
+        return largest(rates, name -> MIN_FRACTION * leakMebibytesPerMinute);
+    }
+
+    /**
+     * Returns the growth of the classes that have a good part of a leak, in MiB per minute. Most of a leak is usually
+     * in arrays and entries, so the fastest classes outside the JDK are included however small their objects are.
+     */
+    public SortedMap<String, Double> classes(double leakMebibytesPerMinute) {
+        Map<String, Double> ofJdk = new TreeMap<>();
+        Map<String, Double> others = new TreeMap<>();
+        if (classes.size() >= MIN_PROBES) {
+            long[] nanos = times.stream().mapToLong(Long::longValue).toArray();
+            for (String name : classes.get(classes.size() - 1).keySet()) {
+                Trend trend = new Trend(
+                        nanos,
+                        classes.stream()
+                                .mapToLong(probe -> probe.getOrDefault(name, 0L))
+                                .toArray());
+                if (name.matches("\\[+[A-Z]|\\[*L?(java|jdk|sun)\\..*")) {
+                    ofJdk.put(readable(name), trend.growthPerMinute() / MEBIBYTE);
+                } else if (trend.rises() && trend.growth() >= SMALLEST_CLASS_BYTES) {
+                    others.put(readable(name), trend.growthPerMinute() / MEBIBYTE);
+                }
+            }
+        }
+        SortedMap<String, Double> named = largest(ofJdk, name -> MIN_FRACTION * leakMebibytesPerMinute);
+        // Lockstep's own classes grow a little with its time series
+        named.putAll(largest(others, name -> name.startsWith("dev.lockstep.") ? leakMebibytesPerMinute / 100 : 0));
+        return named;
+    }
+
+    private static SortedMap<String, Double> largest(Map<String, Double> rates, ToDoubleFunction<String> least) {
+        SortedMap<String, Double> largest = new TreeMap<>();
+        rates.entrySet().stream()
+                .filter(rate -> rate.getValue() > least.applyAsDouble(rate.getKey()))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(MAX_NAMES)
+                .forEach(rate -> largest.put(rate.getKey(), rate.getValue()));
+        return largest;
+    }
+
+    /** Converts the JVM's name of an array class, such as {@code [B}, to that in source code. */
+    private static String readable(String name) {
+        if (name.startsWith("[L")) {
+            return name.substring(2, name.length() - 1) + "[]";
+        } else if (name.startsWith("[[")) {
+            return readable(name.substring(1)) + "[]";
+        }
+        int primitive = name.startsWith("[") ? "BCDFIJSZ".indexOf(name.charAt(1)) : -1;
+        return primitive < 0
+                ? name
+                : List.of("byte", "char", "double", "float", "int", "long", "short", "boolean")
+                                .get(primitive)
+                        + "[]";
+    }
+}

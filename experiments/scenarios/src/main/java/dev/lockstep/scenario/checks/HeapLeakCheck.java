@@ -1,0 +1,94 @@
+package dev.lockstep.scenario.checks;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.HeapGrowth;
+import dev.lockstep.scenario.LeakSuspects;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.Scenario;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link LeakCheck} of a run on real threads or processes, which is decided by the trend of the live heap. */
+public final class HeapLeakCheck implements Invariant {
+
+    private static final double MAX_UNSERVED_RATIO = 0.05;
+
+    private @Nullable String doubt;
+    private @Nullable InvariantViolation leak;
+    private Examined examined;
+
+    /** Decides the check from the measurements of a run that reached its end. */
+    public HeapLeakCheck(Scenario scenario, RealResult measured, LeakSuspects suspects) {
+        Optional<HeapGrowth> growth = HeapGrowth.of(measured);
+        examined = new Examined(growth.map(HeapGrowth::collections).orElse(1), "heap probes", "");
+        if (growth.isPresent() && growth.get().isCertain()) {
+            String detail = String.format(
+                            Locale.ROOT,
+                            "the live heap grows by %.1f MiB per minute",
+                            growth.get().mebibytesPerMinute())
+                    + (suspects.text().isEmpty() ? "" : "; " + suspects.text());
+            Optional<String> excuse = excuse(scenario, measured);
+            doubt = excuse.map(reason -> detail + ", but " + reason).orElse(null);
+            leak = excuse.isPresent() ? null : violation(detail).rule("unbounded-growth");
+        } else if (growth.isEmpty()) {
+            doubt = "the heap must be probed for at least 40s after the warm-up";
+        } else {
+            examined = new Examined(
+                    examined.count(),
+                    examined.unit(),
+                    String.format(
+                            Locale.ROOT,
+                            "the live heap grows by no more than %.1f MiB per minute",
+                            growth.get().error()));
+        }
+    }
+
+    private static Optional<String> excuse(Scenario scenario, RealResult measured) {
+        long unserved =
+                measured.operations().abandoned() + measured.operations().pending();
+        double faultSeconds = measured.faults().stream()
+                .filter(FaultWindow::hadEffect)
+                .mapToDouble(fault -> fault.untilSeconds() - fault.fromSeconds())
+                .sum();
+        if (2 * faultSeconds > scenario.duration().toSeconds()) {
+            return Optional.of("faults are active for most of the run, so it may be a backlog");
+        } else if (unserved > MAX_UNSERVED_RATIO * measured.operations().invoked()) {
+            return Optional.of("the cluster does not keep up with the load, so it may be a backlog");
+        }
+        return scenario.clients() == 0 || scenario.workload().isSteady()
+                ? Optional.empty()
+                : Optional.of("the load is not steady");
+    }
+
+    /** Returns the violation, if the heap leaks. */
+    public Optional<InvariantViolation> leak() {
+        return Optional.ofNullable(leak);
+    }
+
+    @Override
+    public String name() {
+        return LeakCheck.NAME;
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        // it is created after the run
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return doubt == null ? List.of() : List.of(new Undecided(name(), "the whole run", 0, doubt));
+    }
+
+    @Override
+    public Examined examined() {
+        return examined;
+    }
+}

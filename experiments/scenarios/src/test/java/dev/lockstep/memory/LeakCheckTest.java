@@ -1,0 +1,186 @@
+package dev.lockstep.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.Capsule;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LeakCheckTest {
+
+    static Scenario scenario(Keeps keeps, String... assignments) {
+        return ScenarioTree.parse("{protocol: leaky, nodes: 2, clients: 2, duration: 5m, options: {keeps: " + keeps
+                        + "}, checks: {leaks: true, watchdog: null},"
+                        + " workload: {openLoop: {rate: 4, operations: {readShare: 0, keys: {count: 10}}}}}")
+                .with(List.of(assignments))
+                .bind();
+    }
+
+    static CheckResult leaks(List<CheckResult> checks) {
+        return checks.stream()
+                .filter(check -> check.name().equals("leaks"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertVerdict(Scenario scenario, CheckStatus status, String reason) {
+        CheckResult check = leaks(Runner.run(scenario, 1).checks());
+        assertThat(check.status()).as(check.reason()).isEqualTo(status);
+        assertThat(check.reason()).contains(reason);
+    }
+
+    @AfterEach
+    void clearStaticList() {
+        LeakyProtocol.ARCHIVE.clear();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MAP_BY_REQUEST, responses (Receipt) grows",
+        "LIST_IN_HELPER, audit.trail (Receipt) grows",
+        "TEXT, text (StringBuilder) grows",
+        "DOUBLING_BUFFER, buffer (byte[]) grows",
+        "CHAIN, last.previous (Link) grows",
+        "TICKS_OF_ONE_NODE, ' 1, ticks (Receipt) grows'",
+        "STATIC_LIST, LeakyProtocol.ARCHIVE (Receipt) grows",
+        "LIST_PER_CLIENT, sessions (Receipt) grows"
+    })
+    void aLeakIsNamed(Keeps keeps, String name) {
+        assertVerdict(scenario(keeps), CheckStatus.FAILED, name);
+    }
+
+    @Test
+    void aLeakOnATimerIsFoundWithoutLoad() {
+        assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, "clients=0"), CheckStatus.FAILED, "ticks (Receipt)");
+    }
+
+    @Test
+    void aPassStatesTheSmallestVisibleLeak() {
+        assertVerdict(scenario(Keeps.NOTHING), CheckStatus.PASSED, "no field grows by more than 6");
+    }
+
+    @Test
+    void aCompactedLogPassesButLimitsWhatIsVisible() {
+        assertVerdict(scenario(Keeps.COMPACTED_LOG, "duration=15m"), CheckStatus.PASSED, "that vary, such as log");
+    }
+
+    @Test
+    void aStoredLogGrowsByDesign() {
+        assertVerdict(scenario(Keeps.STORED_LOG), CheckStatus.PASSED, "log holds stored records");
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource({"2h, PASSED", "32m, UNDECIDED", "28m, UNDECIDED"})
+    void aCacheThatBecomesFullIsNotAccused(String duration, CheckStatus status) {
+        assertVerdict(scenario(Keeps.CACHE, "duration=" + duration), status, "");
+    }
+
+    @Test
+    void aStoreThatFillsItsKeySpaceIsNotAccused() {
+        String keys = "workload.openLoop.operations.keys.count=";
+        assertVerdict(scenario(Keeps.STORE, "nodes=1", keys + 600), CheckStatus.PASSED, "store holds");
+        assertVerdict(scenario(Keeps.STORE, keys + 1_000_000), CheckStatus.UNDECIDED, "writes new keys");
+    }
+
+    @Test
+    void aBacklogIsNotAccused() {
+        assertVerdict(scenario(Keeps.BACKLOG), CheckStatus.UNDECIDED, "does not keep up with the load");
+    }
+
+    @Test
+    void growthDuringAFaultIsNotAccused() {
+        assertVerdict(
+                scenario(Keeps.CHAIN, "faults=[{slow: {node: 0, at: 10s, cpuFactor: 2}}]"),
+                CheckStatus.UNDECIDED,
+                "a fault is active");
+    }
+
+    @Test
+    void aRestartDoesNotHideALeak() {
+        String restart = "faults=[{crash: {node: 1, at: 270s, restartAfter: 1s}}]";
+        assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, restart), CheckStatus.FAILED, "ticks");
+        assertVerdict(
+                scenario(Keeps.TICKS_OF_ONE_NODE, restart.replace("270s", "150s")),
+                CheckStatus.UNDECIDED,
+                "without a restart");
+        assertVerdict(scenario(Keeps.NOTHING, restart), CheckStatus.PASSED, "");
+    }
+
+    @Test
+    void aLeakThatBeginsLateDoesNotPass() {
+        assertVerdict(scenario(Keeps.LATE_TICKS), CheckStatus.UNDECIDED, "ticks (Receipt)");
+    }
+
+    @Test
+    void aShortRunIsUndecidedButNamesWhatGrows() {
+        assertVerdict(scenario(Keeps.CHAIN, "duration=1m"), CheckStatus.UNDECIDED, "so far, last.previous");
+    }
+
+    @Test
+    void aRisingLoadIsUndecided() {
+        assertVerdict(
+                scenario(Keeps.CHAIN, "workload.openLoop.rate={ramp: {from: 1, to: 10, over: 5m}}"),
+                CheckStatus.UNDECIDED,
+                "not steady");
+    }
+
+    @Test
+    void aLeakReplaysFromItsCapsule() {
+        Run run = Runner.prepare(scenario(Keeps.CHAIN), 1);
+        RunResult result = run.execute(ProgressListener.NONE);
+        Capsule capsule =
+                LockstepMapper.json().bind(LockstepMapper.json().toTree(Capsule.of(run, result)), Capsule.class);
+
+        assertThat(capsule.replay(ProgressListener.NONE).differences()).isEmpty();
+    }
+
+    /** The sizes are those of the fixed layout, so they must not depend on the JDK or its options. */
+    @Test
+    @Tag("golden")
+    void theMetricsFollowTheLayout() {
+        RunResult result = Runner.run(scenario(Keeps.TICKS_OF_ONE_NODE), 1);
+
+        // a reference with its spare capacity, a receipt and its array
+        assertThat(result.measures().get(MemoryMetrics.GROWTH).doubleValue()).isBetween(59.0 * 53, 61.0 * 53);
+        assertThat(result.measures().get(MemoryMetrics.MAX)).isEqualTo(16_736L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol: raft, nodes: 6, clients: 2, groups: 2", "protocol: pbft, nodes: 4"})
+    void samplingDoesNotChangeTheRun(String cluster) {
+        String yaml = "{" + cluster + ", duration: 2s, workload: {openLoop: {rate: 50}}, checks: {leaks: LEAKS}}";
+        RunResult sampled = Runner.run(Scenario.fromYaml(yaml.replace("LEAKS", "true")), 1);
+        RunResult plain = Runner.run(Scenario.fromYaml(yaml.replace("LEAKS", "false")), 1);
+
+        assertThat(sampled.fingerprint()).isEqualTo(plain.fingerprint());
+        assertThat(sampled.measures()).containsKey(MemoryMetrics.MAX);
+        assertThat(plain.measures()).doesNotContainKey(MemoryMetrics.MAX);
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"raft", "pbft", "rumor", "broadcast", "swim", "anti-entropy"})
+    void noBuiltInProtocolLeaks(String protocol) {
+        assertVerdict(
+                Scenario.fromYaml("{protocol: " + protocol + ", nodes: 4, duration: 10m, checks: {leaks: true},"
+                        + " workload: {openLoop: {rate: 5, operations: {keys: {count: 100}}}}}"),
+                CheckStatus.PASSED,
+                "");
+    }
+}

@@ -1,0 +1,92 @@
+package dev.lockstep.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MemoryLimitsTest {
+
+    private static Scenario scenario(String... assignments) {
+        Scenario leaky = LeakCheckTest.scenario(
+                Keeps.LIST_IN_HELPER, "checks.leaks=false", "duration=40s", "options.bytes=1000");
+        return ScenarioTree.of(leaky).with(List.of(assignments)).bind();
+    }
+
+    @Test
+    void aReplicaBeyondItsLimitIsKilledAndStaysDown() {
+        RunResult result = Runner.run(scenario("memory.limit=20KiB"), 1);
+
+        assertThat(result.faults()).hasSize(2).allSatisfy(window -> {
+            assertThat(window.fault()).contains("out of memory", "limit of 20KiB", "largest field is audit.trail");
+            assertThat(window.untilSeconds()).isEqualTo(40);
+        });
+        assertThat(result.measures())
+                .containsEntry(MemoryMetrics.KILLS, 2L)
+                .containsEntry(
+                        MemoryMetrics.LIMIT_SHARE,
+                        result.measures().get(MemoryMetrics.MAX).doubleValue() / (20 << 10));
+    }
+
+    @Test
+    void aKilledReplicaRestartsAfterItsDelay() {
+        RunResult result = Runner.run(scenario("memory={limit: 20KiB, restartAfter: 2s}"), 1);
+
+        assertThat(result.faults()).hasSizeGreaterThan(3);
+        assertThat(result.faults().get(0).untilSeconds())
+                .isEqualTo(result.faults().get(0).fromSeconds() + 2);
+    }
+
+    @Test
+    void anOverrideLimitsOneReplica() {
+        RunResult result = Runner.run(scenario("overrides=[{nodes: [1], memory: {limit: 20KiB}}]"), 1);
+
+        assertThat(result.faults())
+                .singleElement()
+                .satisfies(window -> assertThat(window.fault()).startsWith("exit of node 1"));
+    }
+
+    @Test
+    void killsAreTheSameWhenTheRunIsStepped() {
+        Scenario scenario = scenario("groups=2", "memory={limit: 20KiB, restartAfter: 2s}");
+        RunResult result = Runner.run(scenario, 1);
+        Simulation stepped = Runner.prepare(scenario, 1).simulation();
+        stepped.run();
+
+        assertThat(result.faults()).isNotEmpty();
+        assertThat(Long.parseUnsignedLong(result.fingerprint(), 16)).isEqualTo(stepped.fingerprint());
+    }
+
+    @Test
+    void aLimitBelowAnIdleReplicaIsRejectedWithBothSizes() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Runner.run(scenario("memory.limit=100B"), 1))
+                .withMessageMatching("memory.limit=100B must be at least \\d+ B, the size of replica 0 when idle");
+    }
+
+    @Test
+    void anInvalidOverrideIsRejected() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> scenario("overrides=[{nodes: [1], memory: {limit: 0}}]"))
+                .withMessageContaining("overrides[0].memory.limit=0");
+    }
+
+    @Test
+    void realThreadsRejectALimit() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RealRun(
+                        scenario("memory.limit=1MiB"), 1, Machinery.inMemory(Threads.perReplica()), Duration.ZERO))
+                .withMessageStartingWith("memory must not be set on real threads");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.lockstep.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.node.Node;
+import dev.lockstep.realtime.HeapInspector.Heap;
+import dev.lockstep.realtime.HeapInspector.NodeProcess;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A run with enough heap probes takes 40 s, so most of these tests probe the nodes of a simulation instead. */
+class RealLeakTest {
+
+    private static final long PROBE_NANOS = 5_000_000_000L;
+
+    @AfterEach
+    void clearStaticList() {
+        LeakyProtocol.ARCHIVE.clear();
+    }
+
+    private static HeapSuspects probe(Keeps keeps) {
+        Scenario scenario = LeakCheckTest.scenario(keeps, "checks.leaks=false", "options.bytes=10000");
+        HeapSuspects suspects = new HeapSuspects(new LeakyProtocol());
+        try (Simulation simulation = Runner.prepare(scenario, 1).simulation()) {
+            for (long probe = 2; probe < 9; probe++) {
+                simulation.runUntil(probe * PROBE_NANOS);
+                Node node = simulation.node(1);
+                Map<String, Long> histogram =
+                        Map.of("[J", probe << 20, "org.example.Outside", probe << 12, "org.example.Constant", 1L << 20);
+                suspects.retainedBytes(new Heap(
+                        probe * PROBE_NANOS,
+                        12,
+                        4,
+                        histogram,
+                        List.of(),
+                        List.of(new NodeProcess(node, simulation.hooks().storage(1))),
+                        objects -> true));
+            }
+        }
+        return suspects;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MAP_BY_REQUEST, responses (Receipt)",
+        "LIST_IN_HELPER, audit.trail (Receipt)",
+        "TEXT, text (StringBuilder)",
+        "CHAIN, last.previous (Link)",
+        "TICKS_OF_ONE_NODE, ticks (Receipt)",
+        "STATIC_LIST, LeakyProtocol.ARCHIVE (Receipt)"
+    })
+    void theFieldIsNamed(Keeps keeps, String field) {
+        assertThat(probe(keeps).fields(1)).containsOnlyKeys(field);
+    }
+
+    @Test
+    void aStoredLogIsNotNamedButClassesOutsideNodesAre() {
+        HeapSuspects suspects = probe(Keeps.STORED_LOG);
+
+        assertThat(suspects.fields(1)).isEmpty();
+        assertThat(suspects.classes(12)).containsOnlyKeys("long[]", "org.example.Outside");
+    }
+
+    @Test
+    void aShortRunIsUndecided() {
+        Scenario scenario = LeakCheckTest.scenario(Keeps.CHAIN, "duration=200ms", "workload.openLoop.start=0s");
+        RealResult result = new RealRun(scenario, 1, Machinery.inMemory(Threads.perReplica()), Duration.ZERO)
+                .execute(ProgressListener.NONE);
+
+        CheckResult check = LeakCheckTest.leaks(result.checks());
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains("at least 40s");
+    }
+}
