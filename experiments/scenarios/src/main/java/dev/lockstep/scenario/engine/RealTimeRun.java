@@ -30,6 +30,7 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.scenario.SampleListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.EventStreamChecker;
@@ -69,8 +70,14 @@ public final class RealTimeRun {
     }
 
     /** Sets up a run whose nodes stand for real processes. */
-    public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp) {
-        this(scenario, seed, Machinery.inMemory(Threads.perReplica()), warmUp, new Instruments(true, null), settings);
+    public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp, boolean probesHeap) {
+        this(
+                scenario,
+                seed,
+                Machinery.inMemory(Threads.perReplica()),
+                warmUp,
+                new Instruments(true, null).probingHeap(probesHeap),
+                settings);
     }
 
     private RealTimeRun(
@@ -112,7 +119,7 @@ public final class RealTimeRun {
         if (instruments.isSampled()) {
             builder.sample(this::sampled).latency(counter::takeLatency);
         }
-        if (instruments.probesHeap()) {
+        if (instruments.probesHeap() && processes == null) {
             builder.probeHeap(suspects);
         }
         builder.nodeFailures(scenario.checks().nodeFailurePolicy());
@@ -131,12 +138,14 @@ public final class RealTimeRun {
                     new FinalPhaseExtension(components.deployment().finalPhase());
             this.host = builder.observer(processes).observer(extension).build();
             extension.watch(host::extendRun);
-            processes.installOn(host, warmUp);
+            processes.installOn(host, warmUp, instruments.probesHeap());
         }
     }
 
     private void sampled(ResourceSample own) {
-        sampleListener.accept(processes == null ? own : processes.resources().sample(own));
+        ResourceSample sample = processes == null ? own : processes.resources().sample(own);
+        sampleListener.accept(sample);
+        windows.sampled(sample);
     }
 
     private static RealTimeHostBuilder hostBuilder(Machinery machinery) {
@@ -175,6 +184,10 @@ public final class RealTimeRun {
         windows.add(listener, components);
     }
 
+    public void listenToSamples(SampleListener listener) {
+        windows.add(listener, warmUp, components.scenario().duration());
+    }
+
     public OperationCounts operations() {
         return counter.counts();
     }
@@ -204,6 +217,7 @@ public final class RealTimeRun {
                 processes.start(() -> isStopped);
             }
             host.run(duration);
+
         } catch (InvariantViolation e) {
             failure = e;
         } catch (IllegalStateException e) {
