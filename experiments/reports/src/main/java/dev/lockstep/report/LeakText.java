@@ -6,6 +6,7 @@ import dev.lockstep.page.Headlines;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.HeapGrowth;
+import dev.lockstep.scenario.LeakSuspects;
 import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.RealResult;
 import java.time.Duration;
@@ -41,9 +42,13 @@ final class LeakText {
         return worst.filter(HeapGrowth::isCertain)
                 .map(growth -> String.format(
                         Locale.ROOT,
-                        "MEMORY LEAKS: the live heap%s grows by %,.1f MiB per minute",
+                        "MEMORY LEAKS: the live heap%s grows by %,.1f MiB per minute%s",
                         owner(),
-                        growth.mebibytesPerMinute()));
+                        growth.mebibytesPerMinute(),
+                        LeakSuspects.of(real)
+                                .fastest()
+                                .map(name -> ", most in " + name)
+                                .orElse("")));
     }
 
     /** Returns the trend as a headline. */
@@ -70,6 +75,10 @@ final class LeakText {
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         worst.ifPresent(growth -> sentences.add(trend(growth)));
+        String suspects = LeakSuspects.of(real).text();
+        if (!suspects.isEmpty()) {
+            sentences.add("Growing " + suspects + ".");
+        }
         if (!isComplete()) {
             sentences.add(NO_VERDICT + whyAbsent());
         } else if (leak().isEmpty()) {

@@ -5,6 +5,7 @@ import dev.lockstep.node.Internal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,10 +35,11 @@ public record LeakSuspects(SortedMap<String, Double> fields, SortedMap<String, D
         return new LeakSuspects(withPrefix(result.measures(), FIELD), withPrefix(result.measures(), CLASS));
     }
 
-    /** Returns whether a name in a result's {@code measures} is that of a suspect, and not of a metric. */
+    /** Returns the field that grows fastest, or else the class. */
     @Internal
-    public static boolean isSuspect(String measure) {
-        return measure.startsWith(FIELD) || measure.startsWith(CLASS);
+    public Optional<String> fastest() {
+        return (fields.isEmpty() ? classes : fields)
+                .entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
     /** Adds the suspects to a result's {@code measures}. */

@@ -8,11 +8,13 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.LeakSuspects;
+import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link LeakCheck} of a run on real threads or processes, which is decided by the trend of the live heap. */
@@ -26,7 +28,9 @@ public final class HeapLeakCheck implements Invariant {
 
     /** Decides the check from the measurements of a run that reached its end. */
     public HeapLeakCheck(Scenario scenario, RealResult measured, LeakSuspects suspects) {
-        Optional<HeapGrowth> growth = HeapGrowth.of(measured);
+        // one leaking server suffices, even if another has no trend
+        Optional<HeapGrowth> growth =
+                HeapGrowth.worst(heaps(measured)).filter(HeapGrowth::isCertain).or(() -> HeapGrowth.of(measured));
         examined = new Examined(growth.map(HeapGrowth::collections).orElse(1), "heap probes", "");
         if (growth.isPresent() && growth.get().isCertain()) {
             String detail = String.format(
@@ -38,16 +42,25 @@ public final class HeapLeakCheck implements Invariant {
             doubt = excuse.map(reason -> detail + ", but " + reason).orElse(null);
             leak = excuse.isPresent() ? null : violation(detail).rule("unbounded-growth");
         } else if (growth.isEmpty()) {
-            doubt = "the heap must be probed for at least 40s after the warm-up";
+            doubt = "every heap must be probed for at least " + HeapGrowth.MIN_SECONDS + "s after the warm-up";
         } else {
             examined = new Examined(
                     examined.count(),
                     examined.unit(),
                     String.format(
                             Locale.ROOT,
-                            "the live heap grows by no more than %.1f MiB per minute",
-                            growth.get().error()));
+                            "a leak of %.1f MiB per minute would have shown",
+                            heaps(measured)
+                                    .mapToDouble(HeapGrowth::margin)
+                                    .max()
+                                    .orElseThrow()));
         }
+    }
+
+    private static Stream<HeapGrowth> heaps(RealResult measured) {
+        return measured.ranOnProcesses()
+                ? ProcessMetric.heapGrowths(measured).stream().flatMap(Optional::stream)
+                : HeapGrowth.of(measured).stream();
     }
 
     private static Optional<String> excuse(Scenario scenario, RealResult measured) {
