@@ -133,6 +133,14 @@ class LeakCheckTest {
     }
 
     @Test
+    void aRunWithoutSamplesIsUndecided() {
+        assertVerdict(
+                scenario(Keeps.CHAIN, "workload.openLoop.start=100ms", "workload.openLoop.stop=101ms"),
+                CheckStatus.UNDECIDED,
+                "0 samples");
+    }
+
+    @Test
     void aRisingLoadIsUndecided() {
         assertVerdict(
                 scenario(Keeps.CHAIN, "workload.openLoop.rate={ramp: {from: 1, to: 10, over: 5m}}"),

@@ -228,8 +228,11 @@ final class RealSession {
     private Prediction simulate() {
         long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+            // the real heap decides the leak check; a simulation of the same length would be too short
             return Prediction.of(
-                    simulated,
+                    simulated.toBuilder()
+                            .checks(simulated.checks().withLeaks(false))
+                            .unvalidated(),
                     seed,
                     unmeasured,
                     progress,

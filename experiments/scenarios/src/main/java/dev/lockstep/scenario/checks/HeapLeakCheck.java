@@ -31,7 +31,7 @@ public final class HeapLeakCheck implements Invariant {
         // one leaking server suffices, even if another has no trend
         Optional<HeapGrowth> growth =
                 HeapGrowth.worst(heaps(measured)).filter(HeapGrowth::isCertain).or(() -> HeapGrowth.of(measured));
-        examined = new Examined(growth.map(HeapGrowth::collections).orElse(1), "heap probes", "");
+        examined = new Examined(growth.map(HeapGrowth::collections).orElse(0), "heap probes", "");
         if (growth.isPresent() && growth.get().isCertain()) {
             String detail = String.format(
                             Locale.ROOT,

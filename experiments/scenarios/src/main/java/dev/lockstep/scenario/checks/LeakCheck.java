@@ -218,8 +218,7 @@ public final class LeakCheck implements Invariant {
 
     @Override
     public Examined examined() {
-        // never 0, because a run without samples is undecided, not exempt
-        return new Examined(Math.max(1, samples), "samples", verdict == null ? "" : verdict.caveat());
+        return new Examined(samples, "samples", verdict == null ? "" : verdict.caveat());
     }
 
     public void report(Map<String, Number> metrics) {
