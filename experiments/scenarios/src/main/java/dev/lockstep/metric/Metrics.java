@@ -118,7 +118,7 @@ public final class Metrics {
     /** Peak live heap, in MiB. Only a {@link RealResult} has it. */
     public static final Metric LIVE_HEAP = resource(ResourceValues.LIVE_HEAP);
 
-    /** Growth of the live heap, in MiB per minute. Only a {@link RealResult} has it; {@link HeapGrowth} has its error. */
+    /** Growth of the live heap, in MiB per minute. Only a {@link RealResult} has it; {@code HeapGrowth} has its error. */
     public static final Metric HEAP_TREND = resource(ResourceValues.HEAP_TREND);
 
     /** Longest GC pause, in milliseconds. Only a {@link RealResult} has it. */

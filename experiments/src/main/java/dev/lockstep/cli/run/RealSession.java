@@ -233,8 +233,11 @@ final class RealSession {
     private Prediction simulate(Scenario scenario) {
         long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+            // the real heap decides the leak check; a simulation of the same length would be too short
             return Prediction.of(
-                    scenario,
+                    scenario.toBuilder()
+                            .checks(scenario.checks().withLeaks(false))
+                            .unvalidated(),
                     seed,
                     unmeasured,
                     progress,
