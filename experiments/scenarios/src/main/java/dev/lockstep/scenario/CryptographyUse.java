@@ -46,6 +46,12 @@ public enum CryptographyUse {
         }
         ObjectNode changed = costs.deepCopy().setAll(changes);
         return new NodeOverride(
-                override.nodes(), override.from(), override.options(), changed, override.disk(), override.live());
+                override.nodes(),
+                override.from(),
+                override.options(),
+                changed,
+                override.disk(),
+                override.live(),
+                override.memory());
     }
 }
