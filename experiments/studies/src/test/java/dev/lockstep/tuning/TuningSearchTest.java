@@ -153,7 +153,17 @@ class TuningSearchTest {
     @Test
     void aSearchThatIsStoppedInAStepSaysSo() {
         SyntheticEvaluator formula = new SyntheticEvaluator(setting -> 100 * of(setting, BATCH), setting -> 0, 0.001);
-        Evaluator evaluator = (setting, seeds) -> of(setting, BATCH) > 100 ? null : formula.evaluate(setting, seeds);
+        Evaluator evaluator = new Evaluator() {
+            @Override
+            public Evaluation evaluate(Setting setting, Seeds seeds) {
+                return of(setting, BATCH) > 100 ? null : formula.evaluate(setting, seeds);
+            }
+
+            @Override
+            public void validate(Setting setting) {
+                formula.validate(setting);
+            }
+        };
         TuningSearch search = searched(MORE, BOTH, evaluator, Seeds.range(1, 5), NEVER);
         assertThat(search.isStopped()).isTrue();
         assertThat(search.setting().assignments()).containsExactly("batch=16");
