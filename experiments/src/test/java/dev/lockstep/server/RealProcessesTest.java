@@ -119,6 +119,9 @@ final class RealProcessesTest {
         String threshold = "--threshold=process.max.live_heap_mib<500";
 
         assertThat(real(0, threshold, "--set=options.finalReads=4s")).containsPattern("live heap +[\\d.]+ MiB");
+        assertThat(real(0, "--threshold=latency.max<1h", "--set=options.finalReads=4s"))
+                .contains("the leak check is off, because")
+                .containsPattern("live heap .* not measured");
         assertThat(real(2, threshold, "--no-leak-check")).contains("remove --no-leak-check");
         assertThat(real(2, "--threshold=process.node1.live_heap_mib<500")).contains("only for servers");
         assertThat(real(2, "--threshold=resources.lock_waits_per_second<1")).contains("--in-process");

@@ -17,7 +17,10 @@ public record TrendAlert(Rule rule, String from, String measure, double value, d
         OUTLIERS,
         /** A metric is more than 20% worse than in the previous period. */
         WORSE,
-        /** A metric with no known better direction differs from the previous period by more than 20%. */
+        /**
+         * A metric with no known better direction differs from the previous period by more than 20%, or a measured cost
+         * rose together with the messages per operation.
+         */
         CHANGED,
         /** More than 1% of operations failed. */
         ERRORS,

@@ -83,14 +83,16 @@ final class TrendRules {
         if (then == null || today == null) {
             return;
         }
-        if (ResourceNoise.of(name, before.means(), now.means())
-                .filter(noise -> !noise.isCertainlyExceeded(then, today))
-                .isPresent()) {
+        ResourceNoise noise =
+                ResourceNoise.of(name, before.means(), now.means()).orElse(null);
+        if (noise != null && !noise.isExceeded(then, today)) {
             return;
         }
+        boolean isCertain = noise == null || noise.isCertainlyExceeded(then, today);
         Grader.Rating rating = Grader.rate(measure, then, today, TOLERANCE);
         if (rating != Grader.Rating.TOLERATED && rating != Grader.Rating.BETTER) {
-            TrendAlert.Rule rule = rating == Grader.Rating.WORSE ? TrendAlert.Rule.WORSE : TrendAlert.Rule.CHANGED;
+            TrendAlert.Rule rule =
+                    rating == Grader.Rating.WORSE && isCertain ? TrendAlert.Rule.WORSE : TrendAlert.Rule.CHANGED;
             alerts.add(new TrendAlert(rule, now.from(), name, today, then));
         }
     }

@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.sweep.RunFigures;
 import java.util.List;
@@ -60,6 +61,18 @@ class TrendRulesTest {
         assertThat(alerts(ResourceValues.REPLICAS_ALLOCATED, 1000, 2000))
                 .extracting(TrendAlert::rule)
                 .containsExactly(TrendAlert.Rule.WORSE);
+    }
+
+    @Test
+    void aCostThatRisesWithTheMessagesHasChanged() {
+        String cost = ResourceValues.REPLICAS_ALLOCATED;
+        List<TrendPoint> points = List.of(
+                new TrendPoint("2026-11-09", 3, 0, Map.of(cost, 1000.0, "messagesPerOperation", 4.0)),
+                new TrendPoint("2026-11-16", 3, 0, Map.of(cost, 2000.0, "messagesPerOperation", 8.0)));
+
+        assertThat(TrendRules.alerts(points, List.of(Metrics.ALLOCATION_PER_OPERATION)))
+                .extracting(TrendAlert::rule)
+                .containsExactly(TrendAlert.Rule.CHANGED);
     }
 
     private static List<TrendAlert> alerts(String measure, double before, double now) {

@@ -181,7 +181,9 @@ public final class BaselineReport {
         }
         if (!realCases.isEmpty()) {
             notes.add(new Fact(
-                    "real", "a resource is WORSE only if its mean and its best run rose by more than its noise"));
+                    "real",
+                    "throughput, median latency and the main resources are WORSE only beyond their noise;\n"
+                            + "the other metrics, such as tail latency and availability, are not compared"));
         }
         addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
         addNote(notes, MetricNote.Kind.REDEFINED, "redefined", "not compared until the baseline is saved again");
@@ -246,7 +248,7 @@ public final class BaselineReport {
         if (one.seeds() == 0) {
             return "not run";
         } else if (realCases.contains(one.name())) {
-            return "real: resources only";
+            return "real";
         }
         return one.same() == one.seeds()
                 ? "unchanged"

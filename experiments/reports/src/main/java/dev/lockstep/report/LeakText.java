@@ -96,7 +96,7 @@ final class LeakText {
                         growth.margin(),
                         growth.isCertain() ? "it is growing" : "no sign of a leak")
                 + (real.ranOnProcesses()
-                        ? "That includes the data that the server stores in memory."
+                        ? "The error includes what the workload's new keys and appends could take."
                         : String.format(
                                 Locale.ROOT,
                                 "That excludes checks, metrics and stored data, which changed by %+.2f.",
@@ -128,7 +128,7 @@ final class LeakText {
         }
         return real.samples().stream().anyMatch(sample -> sample.figures().containsKey(ResourceFigure.LIVE_HEAP))
                 ? "the checks and stored data could not be measured, usually for lack of free heap."
-                : "the heap was not probed, as with --no-sampling or --no-leak-check.";
+                : "the heap was not probed, because sampling or the leak check is off.";
     }
 
     /** Says how many whole minutes show a leak of 1 MiB per minute, unless the given rate is smaller. */
@@ -141,7 +141,8 @@ final class LeakText {
             minutes++;
         }
         minutes = Math.max(minutes, (long) Math.ceil(2 * measuredSeconds() / MINUTE.toSeconds()));
-        return "To see 1 MiB per minute, measure for at least " + minutes + " minutes.";
+        return "To see 1 MiB per minute, measure for at least " + minutes + " minutes"
+                + (real.ranOnProcesses() ? ", with few keys and no appends." : ".");
     }
 
     private static double bestCase(long seconds) {

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.page.Headlines.Item;
@@ -73,9 +74,9 @@ final class ResourceSummary {
                         ? "none"
                         : "in " + ReportNumbers.counted(count.longValue(), "pause") + "; longest "
                                 + text(ResourceValues.LONGEST_PAUSE, " ms");
-        // a probe empties the young generation, and may shrink the heap
-        boolean isProbed = values.containsKey(ResourceValues.name(ResourceFigure.LIVE_HEAP));
-        return item("GC pauses", ResourceValues.PAUSED, " ms", note + (isProbed ? "; affected by the leak check" : ""));
+        boolean isProbed = HeapProbing.distorts(ResourceValues.PAUSED, real.asRunResult());
+        return item(
+                "GC pauses", ResourceValues.PAUSED, " ms", note + (isProbed ? "; distorted by the leak check" : ""));
     }
 
     private Item item(String label, String name, String unit, String note) {

@@ -121,7 +121,7 @@ public final class Metrics {
     /** Growth of the live heap, in MiB per minute. Only a {@link RealResult} has it; {@link HeapGrowth} has its error. */
     public static final Metric HEAP_TREND = resource(ResourceValues.HEAP_TREND);
 
-    /** Longest GC pause, in milliseconds. Only a {@link RealResult} has it. */
+    /** Longest GC pause, in milliseconds. Only a {@link RealResult} has it, unless its leak check forced collections. */
     public static final Metric LONGEST_GC_PAUSE = resource(ResourceValues.LONGEST_PAUSE);
 
     /** Peak number of threads. Only a {@link RealResult} has it. */
@@ -151,7 +151,9 @@ public final class Metrics {
         if (value == null) {
             ResourceMetrics.requireMeasurable(metric.name(), result);
         }
-        return value == null ? OptionalDouble.empty() : OptionalDouble.of(value.doubleValue());
+        return value == null || HeapProbing.distorts(metric.name(), result)
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(value.doubleValue());
     }
 
     /** Like {@link #value(RunResult, Metric)}, for a run on real threads or processes. */

@@ -91,19 +91,19 @@ public record ResourceCoverage(
     }
 
     private @Nullable String probeProblem(String name) {
-        Optional<ProcessMetric> ofProcess = ProcessMetric.named(name);
-        boolean needsTrend = ofProcess.filter(ProcessMetric::needsTrend).isPresent()
-                || name.equals(ResourceValues.HEAP_TREND)
-                || name.equals(ResourceValues.HEAP_TREND_ERROR)
-                || name.equals(ResourceValues.name(ResourceFigure.LIVE_HEAP))
-                || name.equals(ResourceValues.name(ResourceFigure.RETAINED_HEAP));
-        boolean needsProbe = needsTrend
-                || ofProcess.filter(ProcessMetric::isProbed).isPresent()
-                || (servers > 0 && name.equals(ResourceValues.LIVE_HEAP));
-        if (needsProbe && !instruments.probesHeap()) {
+        Duration periodic = Duration.ofSeconds(HeapGrowth.MIN_SECONDS);
+        if (HeapProbing.isOfCollector(name)) {
+            return instruments.isSampled() && instruments.probesHeap() && measured.compareTo(periodic) >= 0
+                    ? name + " is distorted by the leak check, which another threshold needs; use separate runs"
+                    : null;
+        } else if (!HeapProbing.isRequiredFor(name, servers > 0)) {
+            return null;
+        } else if (!instruments.probesHeap()) {
             return name + " requires the leak check; remove --no-leak-check";
         }
-        return needsTrend ? tooShort(name, Duration.ofSeconds(HeapGrowth.MIN_SECONDS)) : null;
+        boolean needsOneProbe = name.equals(ResourceValues.LIVE_HEAP)
+                || ProcessMetric.named(name).equals(Optional.of(ProcessMetric.LIVE_HEAP));
+        return needsOneProbe ? null : tooShort(name, periodic);
     }
 
     private @Nullable String sampleProblem(String name, Duration window) {

@@ -51,7 +51,7 @@ public final class ResourceMetrics {
             Metric.of(
                             ResourceValues.ALLOCATED,
                             Metric.Unit.BYTES,
-                            "The same for all threads of the run. On real processes, for all servers.")
+                            "The same for the whole JVM; without samples, for the threads of the run. On real processes, for all servers.")
                     .lowerIsBetter()
                     .absentWhen(NO_SUCCESS),
             Metric.number(

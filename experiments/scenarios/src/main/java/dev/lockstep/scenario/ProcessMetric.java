@@ -25,7 +25,8 @@ public enum ProcessMetric {
     LONGEST_PAUSE("gc_longest_pause_ms", "max, ms", "Milliseconds of the longest GC pause"),
     LIVE_HEAP("live_heap_mib", "live heap, MiB", "Peak MiB of reachable objects"),
     HEAP_TREND("heap_trend_mib_per_minute", "trend, MiB/min", "MiB per minute by which the live heap grows"),
-    HEAP_TREND_ERROR("heap_trend_error_mib_per_minute", "±", "MiB per minute of growth that may be noise"),
+    HEAP_TREND_ERROR(
+            "heap_trend_error_mib_per_minute", "±", "MiB per minute of growth that may be noise or stored data"),
     PROBES("heap_probes", "probes", "Number of probes to which the heap trend is fitted"),
     LONGEST_PROBE("longest_probe_ms", "longest probe, ms", "Milliseconds of the longest probe of the heap");
 
@@ -60,11 +61,6 @@ public enum ProcessMetric {
     /** Returns whether the leak check measures this, which probes only the servers. */
     public boolean isProbed() {
         return compareTo(LIVE_HEAP) >= 0;
-    }
-
-    /** Returns whether this needs a measurement that is long enough for a heap trend. */
-    public boolean needsTrend() {
-        return isProbed() && this != LIVE_HEAP;
     }
 
     /** Returns the metric of any process that has this name. */

@@ -62,6 +62,11 @@ public final class RealRun {
         this.engine = engine;
     }
 
+    /** Sets up a run on threads that forces no collections, so that its GC pauses are those of the protocol. */
+    public static RealRun withoutLeakCheck(Scenario scenario, long seed, Machinery machinery, Duration warmUp) {
+        return new RealRun(scenario, seed, machinery, warmUp, new Instruments(true, null));
+    }
+
     /**
      * Sets up a run of the protocol {@code server} in which each server and client is a JVM process on the loopback
      * interface. {@link #execute} starts them, and the scenario's clock once they serve. It throws
@@ -72,11 +77,14 @@ public final class RealRun {
      *     do not support
      */
     public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) {
-        return onProcesses(scenario, seed, processes, warmUp, true);
+        return onProcesses(scenario, seed, processes, warmUp, false);
     }
 
-    /** Sets up a run on real processes, with or without the probes of the leak check. */
-    @Internal
+    /**
+     * Sets up a run on real processes, optionally with the leak check.
+     *
+     * @param probesHeap whether to measure the live heap, which pauses the servers and so adds to the latency
+     */
     public static RealRun onProcesses(
             Scenario scenario, long seed, Processes processes, Duration warmUp, boolean probesHeap) {
         return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp, probesHeap));

@@ -77,6 +77,12 @@ public final class ResourceValues {
         ThreadUse all = hasProcesses ? replicas : replicas.plus(clients == null ? others : others.plus(clients));
         put(CPU, hasProcesses ? replicas.cpuNanos() : use.processCpuNanos(), NANOS_PER_MICRO * operations);
         put(ALLOCATED, all.allocatedBytes(), (double) operations);
+        // only the samples cover every thread of the JVM, as the charts and windows do
+        Double sampled = values.get(name(ResourceFigure.ALLOCATED));
+        double perSecond = values.getOrDefault(name(ResourceFigure.OPERATIONS), 0.0);
+        if (!hasProcesses && sampled != null && perSecond > 0) {
+            values.put(ALLOCATED, sampled * MEBIBYTE / perSecond);
+        }
     }
 
     private void addPauses(GarbageUse garbage) {

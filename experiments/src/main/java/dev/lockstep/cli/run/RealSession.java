@@ -9,6 +9,7 @@ import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.metric.ResourceCoverage;
@@ -60,6 +61,7 @@ final class RealSession {
     private final Thresholds bounds;
     private final Duration unmeasured;
     private final Instruments instruments;
+    private final Optional<String> whyUnprobed;
 
     // each is cleared when it ends, so that the heap never holds two runs
     private volatile @Nullable RealRun run;
@@ -108,14 +110,17 @@ final class RealSession {
         hasProcesses = processes != null;
 
         unmeasured = options.times.unmeasured(onThreads);
-        instruments = options.watch.instruments();
-        bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads))
-                .requireCovered(new ResourceCoverage(
-                        hasProcesses ? onThreads.cluster().replicas() : 0,
-                        onThreads.duration().minus(unmeasured),
-                        instruments,
-                        hasProcesses || options.machinery.hasSockets(),
-                        options.machinery.hasFiles()));
+        Instruments requested = options.watch.instruments();
+        bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads));
+        whyUnprobed = HeapProbing.whyOmitted(onThreads, hasProcesses, bounds.metrics())
+                .filter(reason -> requested.isSampled() && requested.probesHeap());
+        instruments = whyUnprobed.isPresent() ? requested.probingHeap(false) : requested;
+        bounds.requireCovered(new ResourceCoverage(
+                hasProcesses ? onThreads.cluster().replicas() : 0,
+                onThreads.duration().minus(unmeasured),
+                instruments,
+                hasProcesses || options.machinery.hasSockets(),
+                options.machinery.hasFiles()));
         session.claimOutput(options.out);
         try {
             run = processes != null
@@ -149,6 +154,9 @@ final class RealSession {
             session.messages().println("metrics at " + metrics.url());
         }
         session.notes(List.of(onThreads));
+        whyUnprobed.ifPresent(reason -> session.messages()
+                .println("note: the leak check is off, because " + reason + "; --threshold '"
+                        + ResourceValues.HEAP_TREND + "<=0' requests it"));
         if (onThreads.machines() != null) {
             session.messages()
                     .println(
@@ -302,14 +310,9 @@ final class RealSession {
 
     private int exitCode(Comparison comparison) {
         boolean held = comparison.real().held() && comparison.virtual().result().held();
-        if (!held || !bounds.areKept() || leakFailsRun(comparison.real())) {
+        if (!held || !bounds.areKept()) {
             return ExitCode.FAILED;
         }
         return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
-    }
-
-    /** Decides whether a leak fails the run. One that nothing forbids only appears in the verdict line. */
-    private boolean leakFailsRun(RealResult real) {
-        return Metrics.leaks(real) && bounds.isHeapTrendCrossed();
     }
 }

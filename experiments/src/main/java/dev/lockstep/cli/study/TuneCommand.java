@@ -142,9 +142,9 @@ public final class TuneCommand extends Subcommand {
         UndecidedRuns undecided =
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
         Tuning tuning;
-        ParameterEffects effects;
+        Tuner tuner;
         try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
-            Tuner tuner = new Tuner(plan, source, runsAtOnce, progress, undecided)
+            tuner = new Tuner(plan, source, runsAtOnce, progress, undecided)
                     .tryingFirst(known)
                     .using(strategy);
             if (samples != null) {
@@ -152,9 +152,8 @@ public final class TuneCommand extends Subcommand {
             }
             session.onInterrupt(tuner::stop);
             tuning = tuner.run();
-            effects = tuner.effects();
         }
-        return report(tuning, effects, undecided);
+        return report(tuning, tuner, undecided);
     }
 
     /**
@@ -194,19 +193,22 @@ public final class TuneCommand extends Subcommand {
                 .toList();
     }
 
-    private int report(Tuning tuning, ParameterEffects effects, UndecidedRuns undecided) {
+    private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
+        ParameterEffects effects = tuner.effects();
         TuningReport text = new TuningReport(tuning, effects);
         if (session.isJson()) {
             Map<String, Object> object = new LinkedHashMap<>(text.toJson());
+            object.put("runs", tuner.runs());
             undecided.putInto(object);
             session.printJson(object);
         } else {
             text.print(session.out());
+            session.out().println("runs in total, including any probes, sample and validation: " + tuner.runs());
             undecided.print(session.out());
         }
 
         session.writeReport(command -> undecided.on(TuningPage.of(tuning, effects, command)));
-        printFailures(tuning.failures());
+        printFailures(tuning.failures(), tuner.failedSettings());
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             return ExitCode.INTERRUPTED;
         }
@@ -218,10 +220,14 @@ public final class TuneCommand extends Subcommand {
         return tuning.failures().isEmpty() && tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
-    private void printFailures(List<Capsule> failures) {
+    private void printFailures(List<Capsule> failures, List<Setting> settings) {
         PrintStream stream = session.messages();
-        for (Capsule capsule : failures) {
+        for (int i = 0; i < failures.size(); i++) {
+            Capsule capsule = failures.get(i);
             stream.println("seed " + capsule.seed() + ": " + capsule.violation().text());
+            if (!settings.get(i).assignments().isEmpty()) {
+                stream.println("  with " + String.join(" ", settings.get(i).assignments()));
+            }
         }
         if (!failures.isEmpty()) {
             Path file = failures.get(0).write(Path.of(""));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.realtime.ResourceFigure;
@@ -120,10 +122,68 @@ class RealResourcesTest {
         "-4, =0, true",
         "80, =0, false",
         "80, <100, true",
-        "80, <70, false"
+        "80, <70, false",
+        "80, <83, false",
+        "4, <=1, false",
+        "0, <=1, false",
+        "0, <=5, true",
+        "-9, <0, true"
     })
-    void aHeapTrendCrossesABoundOnlyBeyondItsError(double growth, String bound, boolean isMet) {
+    void aBoundOfZeroForbidsACertainTrendAndAnyOtherMustHoldWithTheError(double growth, String bound, boolean isMet) {
         assertThat(meets(growing(growth), ResourceValues.HEAP_TREND + bound)).isEqualTo(isMet);
+    }
+
+    @Test
+    void aProbedRunMeetsNoBoundOnGcPauses() {
+        assertThat(meets(SHORT.get(), ResourceValues.PAUSED + "<1h")).isTrue();
+        assertThat(meets(growing(0), ResourceValues.PAUSED + "<1h")).isFalse();
+        assertThat(Metrics.value(growing(0), Metrics.LONGEST_GC_PAUSE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, '', true",
+        "true, true, '', false",
+        "true, false, latencyP99Millis, false",
+        "true, false, process.max.gc_longest_pause_ms, false",
+        "true, true, latencyP99Millis resources.live_heap_max_mib, true",
+        "false, true, latencyP99Millis, true",
+        "false, false, resources.gc_pauses resources.live_heap_max_mib, false"
+    })
+    void theHeapIsProbedIfThatIsRequestedOrDisturbsNothing(
+            boolean hasProcesses, boolean hasFault, String bounded, boolean isProbed) {
+        Scenario scenario = hasFault
+                ? ScenarioTree.parse(YAML)
+                        .with(List.of("faults=[{kill: {node: 0, at: 300ms}}]"))
+                        .bind()
+                : SCENARIO;
+        List<String> metrics = Splitter.on(' ').omitEmptyStrings().splitToList(bounded);
+
+        assertThat(HeapProbing.whyOmitted(scenario, hasProcesses, metrics).isEmpty())
+                .isEqualTo(isProbed);
+    }
+
+    @Test
+    void aThresholdOnGcPausesTurnsTheLeakCheckOffUnlessAnotherNeedsIt() throws IOException {
+        String file =
+                Files.writeString(directory.resolve("scenario.yaml"), YAML).toString();
+        String pauses = "--threshold=" + ResourceValues.PAUSED + "<1h";
+
+        assertThat(execute(0, "real", file, "--warm-up=1ms", pauses)).contains("the leak check is off, because");
+        assertThat(execute(
+                        2, "real", file, "--duration=60s", pauses, "--threshold=" + ResourceValues.HEAP_TREND + "<=0"))
+                .contains("use separate runs");
+    }
+
+    @Test
+    void theTotalAllocationIsThatOfTheChart() {
+        ResourceSample second = new ResourceSample(
+                1_000_000_000, Map.of(ResourceFigure.ALLOCATED, 2.0, ResourceFigure.OPERATIONS, 32.0));
+        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(SHORT.get());
+        tree.set("samples", LockstepMapper.json().toTree(List.of(second)));
+
+        assertThat(ResourceValues.of(LockstepMapper.json().bind(tree, RealResult.class)))
+                .containsEntry(ResourceValues.ALLOCATED, 65_536.0);
     }
 
     @Test

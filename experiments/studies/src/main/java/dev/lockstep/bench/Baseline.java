@@ -102,7 +102,7 @@ public record Baseline(
             try {
                 Scenario bound = ScenarioTree.ofStored(scenario).bind();
                 if (one.ranInRealTime()) {
-                    arms.addReal(one.name(), bound);
+                    arms.addReal(one.name(), bound, one.wasProbed());
                 } else {
                     arms.add(one.name(), bound);
                 }

@@ -2,6 +2,7 @@ package dev.lockstep.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.metric.HeapProbing;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -35,5 +36,12 @@ public record BaselineCase(
     boolean ranInRealTime() {
         return !runs.isEmpty()
                 && runs.stream().allMatch(run -> run.fingerprint().isEmpty());
+    }
+
+    /** Returns whether the runs had a leak check. A comparison must match that, because probes change other metrics. */
+    boolean wasProbed() {
+        return runs.stream()
+                .flatMap(run -> run.figures().keySet().stream())
+                .anyMatch(metric -> HeapProbing.isRequiredFor(metric, false));
     }
 }

@@ -148,6 +148,14 @@ public record BenchCase(
             throw new InvalidInputException(
                     "with real=true, a threshold must not have 'over'; 'lockstep real' evaluates windows");
         }
-        return thresholds.requireCovered(RealArms.coverage(bound));
+        return thresholds.requireCovered(RealArms.coverage(bound, probesHeap(bound)));
+    }
+
+    /** Returns whether a real run of the case has a leak check. */
+    boolean probesHeap(Scenario bound) {
+        List<String> all =
+                Grade.BOUNDED.stream().flatMap(grade -> bounds(grade).stream()).toList();
+        return RealArms.probesHeap(
+                bound, Thresholds.parse(all, MetricRegistry.ofReal(bound)).metrics());
     }
 }

@@ -147,7 +147,7 @@ public record BenchSuite(List<BenchCase> cases) {
             if (one.isAlone()) {
                 arms.addAlone(one.name(), scenario);
             } else if (one.runsInRealTime()) {
-                arms.addReal(one.name(), scenario);
+                arms.addReal(one.name(), scenario, one.probesHeap(scenario));
             } else {
                 arms.add(one.name(), scenario);
             }

@@ -26,6 +26,14 @@ final class MetricChanges {
     /** A change by this factor with every seed is significant, however wide the interval of a few seeds is. */
     private static final double DRASTIC_FACTOR = 2;
 
+    /** The clients' metrics that are steady enough on real threads to be compared. */
+    private static final Set<String> REAL_SPEEDS = Set.of("operationsPerSecond", "latencyP50Millis");
+
+    private static final double SPEED_NOISE = 0.25;
+
+    /** Scheduling alone can multiply a latency below this. */
+    private static final double LATENCY_NOISE_MILLIS = 1;
+
     /** A baseline run and the current run with the same seed. */
     record Pair(BaselineRun before, BaselineRun now) {}
 
@@ -48,6 +56,7 @@ final class MetricChanges {
         }
         metrics.withReported(reported).all().stream()
                 .filter(metric -> !baseline.ranInRealTime()
+                        || REAL_SPEEDS.contains(metric.name())
                         || ResourceNoise.of(metric.name(), Map.of(), Map.of()).isPresent())
                 .forEach(this::compare);
     }
@@ -120,7 +129,13 @@ final class MetricChanges {
                 && Math.abs(difference.difference().mean()) <= halfWidth
                 && !isDrastic(first, other)
                 && !isDrastic(other, first);
-        if (baseline.ranInRealTime()) {
+        if (baseline.ranInRealTime() && REAL_SPEEDS.contains(metric.name())) {
+            isSuspect &=
+                    Grader.rate(metric, difference.first(), difference.other(), SPEED_NOISE) == Grader.Rating.WORSE;
+            isNoise = metric.direction() == Metric.Direction.HIGHER
+                    ? DRASTIC_FACTOR * Collections.max(other) >= Collections.min(first)
+                    : Collections.min(other) <= DRASTIC_FACTOR * Collections.max(first) + LATENCY_NOISE_MILLIS;
+        } else if (baseline.ranInRealTime()) {
             // runs with the same seed are not a pair here, and a disturbance affects single runs
             ResourceNoise noise = noise(metric).orElseThrow();
             isSuspect &= noise.isExceeded(difference.first(), difference.other());

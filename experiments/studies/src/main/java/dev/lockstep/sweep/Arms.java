@@ -21,6 +21,7 @@ public final class Arms {
     private final List<String> names = new ArrayList<>();
     private final List<Scenario> scenarios = new ArrayList<>();
     private final BitSet real = new BitSet();
+    private final BitSet probed = new BitSet();
 
     /** The number of trailing arms that run with no other run in parallel. */
     private int alone;
@@ -55,10 +56,11 @@ public final class Arms {
      * @throws InvalidInputException if the name is a duplicate, or the scenario needs virtual time
      */
     @Internal
-    public Arms addReal(String name, Scenario scenario) {
+    public Arms addReal(String name, Scenario scenario, boolean probesHeap) {
         RealArms.requireSupported(scenario);
         add(name, scenario);
         real.set(names.size() - 1);
+        probed.set(names.size() - 1, probesHeap);
         return this;
     }
 
@@ -105,6 +107,6 @@ public final class Arms {
                 new SweepPlan(ScenarioTree.of(scenarios.get(0)), List.of(new Axis(AXIS, names)), seeds, cells, alone);
         return real.isEmpty()
                 ? new SweepExecution(plan, workers, RunExecutor.SIMULATED)
-                : new SweepExecution(plan, 1, new RealArms(real));
+                : new SweepExecution(plan, 1, new RealArms(real, probed));
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.CompilerDirectives;
+import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.HeapUse;
@@ -16,6 +17,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -25,33 +27,38 @@ import java.util.function.Supplier;
 /** Executes some cells of a sweep as {@code lockstep real} does with its defaults, and simulates the others. */
 @Internal
 public final class RealArms implements RunExecutor {
-    private static final Instruments INSTRUMENTS = new Instruments(true, null).probingHeap(true);
-
     private final BitSet real;
+    private final BitSet probed;
     private final Map<Integer, RealResult> results = new ConcurrentHashMap<>();
     private final BitSet warmedUp = new BitSet();
     private volatile Runnable stopper = () -> {};
     private volatile boolean isStopped;
 
-    /** Creates an executor for one worker, given the indexes of the real cells. */
-    RealArms(BitSet real) {
+    /** Creates an executor for one worker, given the indexes of the real cells and of those with a leak check. */
+    RealArms(BitSet real, BitSet probed) {
         this.real = real;
+        this.probed = probed;
         CompilerDirectives.ofJvm().disable();
     }
 
     /** Returns what the run of a scenario can measure. */
-    public static ResourceCoverage coverage(Scenario scenario) {
+    public static ResourceCoverage coverage(Scenario scenario, boolean probesHeap) {
         return new ResourceCoverage(
                 hasProcesses(scenario) ? scenario.cluster().replicas() : 0,
                 scenario.duration().minus(WarmUp.unmeasured(scenario)),
-                INSTRUMENTS,
+                instruments(probesHeap),
                 hasProcesses(scenario),
                 false);
     }
 
+    /** Returns whether the run of a scenario has a leak check, given the metrics of its thresholds. */
+    public static boolean probesHeap(Scenario scenario, List<String> bounded) {
+        return HeapProbing.whyOmitted(scenario, hasProcesses(scenario), bounded).isEmpty();
+    }
+
     static void requireSupported(Scenario scenario) {
         try {
-            var unused = prepare(scenario, 1);
+            var unused = prepare(scenario, 1, false);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(scenario.name() + " cannot run in real time: " + e.getMessage(), e);
         }
@@ -70,7 +77,7 @@ public final class RealArms implements RunExecutor {
         }
         // the garbage of earlier runs would inflate the first pauses
         HeapUse.collected();
-        RealRun run = prepare(scenario, seed);
+        RealRun run = prepare(scenario, seed, probed.get(cell.index()));
         RealResult result = stoppable(run::stop, () -> run.execute(ProgressListener.NONE));
         results.put(index, result);
         return new SweepRun(index, cell, result.asRunResult(), scenario.faults(), null, worker);
@@ -106,11 +113,16 @@ public final class RealArms implements RunExecutor {
         }
     }
 
-    private static RealRun prepare(Scenario scenario, long seed) {
+    private static RealRun prepare(Scenario scenario, long seed, boolean probesHeap) {
         Duration unmeasured = WarmUp.unmeasured(scenario);
         return hasProcesses(scenario)
-                ? RealRun.onProcesses(scenario, seed, Processes.defaults(), unmeasured)
-                : new RealRun(scenario, seed, Machinery.inMemory(Threads.perReplica()), unmeasured, INSTRUMENTS);
+                ? RealRun.onProcesses(scenario, seed, Processes.defaults(), unmeasured, probesHeap)
+                : new RealRun(
+                        scenario, seed, Machinery.inMemory(Threads.perReplica()), unmeasured, instruments(probesHeap));
+    }
+
+    private static Instruments instruments(boolean probesHeap) {
+        return new Instruments(true, null).probingHeap(probesHeap);
     }
 
     private static boolean hasProcesses(Scenario scenario) {

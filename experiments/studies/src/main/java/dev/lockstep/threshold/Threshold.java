@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
 import dev.lockstep.metric.ResourceMetrics;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,14 +111,18 @@ final class Threshold {
     void add(RunResult result, Map<String, Double> extraMetrics, WindowWatch watch, String run) {
         OptionalDouble value =
                 window == null ? measure.value(result, extraMetrics) : addWindows(watch.monitorOf(window), run);
+        if (HeapProbing.distorts(metric(), result)) {
+            value = OptionalDouble.empty();
+            whyAbsent = "no value: " + HeapProbing.DISTORTED;
+        }
         runs++;
         double error = value.isEmpty() ? 0 : error(result);
-        violations += Grader.meets(lenient(value, error), relation, bound) ? 0 : 1;
+        violations += Grader.meets(graded(value, error), relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
-            ResourceMetrics.requireMeasurable(measure.figure(), result);
+            ResourceMetrics.requireMeasurable(metric(), result);
             missing++;
         } else if (worstRun == null
-                || relation.isWorse(lenient(value.getAsDouble(), error), lenient(worst, worstError), bound)) {
+                || relation.isWorse(graded(value.getAsDouble(), error), graded(worst, worstError), bound)) {
             worst = value.getAsDouble();
             worstError = error;
             worstRun = run;
@@ -132,12 +136,19 @@ final class Threshold {
                 .orElse(0.0);
     }
 
-    private OptionalDouble lenient(OptionalDouble value, double error) {
-        return value.isEmpty() ? value : OptionalDouble.of(lenient(value.getAsDouble(), error));
+    private OptionalDouble graded(OptionalDouble value, double error) {
+        return value.isEmpty() ? value : OptionalDouble.of(graded(value.getAsDouble(), error));
     }
 
-    /** Returns the value within the error that is most favourable, so that noise does not cross the bound. */
-    private double lenient(double value, double error) {
+    /**
+     * Returns the value within the error that decides. No run can show that a trend is 0, so that bound only forbids a
+     * certain trend. Any other must hold for the whole interval.
+     */
+    private double graded(double value, double error) {
+        return bound == 0 ? mostFavourable(value, error) : leastFavourable(value, error);
+    }
+
+    private double mostFavourable(double value, double error) {
         return switch (relation) {
             case BELOW, AT_MOST -> value - error;
             case ABOVE, AT_LEAST -> value + error;
@@ -145,16 +156,22 @@ final class Threshold {
         };
     }
 
-    /** Formats the worst value, and says if a true value within its error would cross the bound. */
+    private double leastFavourable(double value, double error) {
+        return switch (relation) {
+            case BELOW, AT_MOST -> value + error;
+            case ABOVE, AT_LEAST -> value - error;
+            case EQUAL -> value + Math.copySign(error, value - bound);
+        };
+    }
+
+    /** Formats the worst value, and says if the bound is within its error. */
     private String worstText() {
         String text = measure.unit().text(worst);
         if (worstError == 0) {
             return text;
         }
-        boolean isOpen = isMet()
-                && DoubleStream.of(worst - worstError, worst + worstError)
-                        .anyMatch(value -> !Grader.meets(OptionalDouble.of(value), relation, bound));
-        return text + " ± " + measure.unit().text(worstError) + (isOpen ? "; the bound is within the error" : "");
+        String doubt = bound == 0 ? "; no certain trend" : "; too imprecise for this bound, so measure longer";
+        return text + " ± " + measure.unit().text(worstError) + (Math.abs(worst - bound) <= worstError ? doubt : "");
     }
 
     /** Returns the canonical name of the metric. */
@@ -191,7 +208,8 @@ final class Threshold {
                     relation,
                     bound);
         }
-        return Grader.excess(lenient(measure.value(result), error(result)), relation, bound);
+        OptionalDouble value = HeapProbing.distorts(metric(), result) ? OptionalDouble.empty() : measure.value(result);
+        return Grader.excess(graded(value, error(result)), relation, bound);
     }
 
     /** Returns the worst observed value, formatted with its unit. */

@@ -195,12 +195,10 @@ public final class Thresholds {
         return this;
     }
 
-    /** Returns whether a threshold on a heap trend is violated. */
+    /** Returns the canonical name of each threshold's metric. */
     @Internal
-    public boolean isHeapTrendCrossed() {
-        return thresholds.stream()
-                .anyMatch(one ->
-                        !one.isMet() && ResourceMetrics.errorOf(one.metric()).isPresent());
+    public List<String> metrics() {
+        return thresholds.stream().map(Threshold::metric).toList();
     }
 
     /** Returns whether any threshold applies to windows. */

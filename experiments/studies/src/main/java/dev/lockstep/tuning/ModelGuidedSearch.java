@@ -6,6 +6,7 @@ import dev.lockstep.sweep.Seeds;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -52,11 +53,22 @@ final class ModelGuidedSearch {
 
     /** Probes and proposes steps until the probes stop gaining or the search is stopped. */
     void run(TuningSearch search) {
+        run(search, () -> false);
+    }
+
+    /** Also ends when the time for probes is up, and then proposes the best one so far. */
+    void run(TuningSearch search, BooleanSupplier isTimeUp) {
         selection.observe(Setting.START, search.start());
         selection.observe(search.setting(), search.best());
         Set<Setting> proposed = new HashSet<>();
         int withoutGain = 0;
         for (int probes = 1; probes <= MAX_PROBES && withoutGain < PATIENCE * space.dimensions() + 2; probes++) {
+            if (isTimeUp.getAsBoolean()) {
+                if (!search.checkStopped()) {
+                    proposeLeader(search, proposed);
+                }
+                return;
+            }
             Setting before = selection.leader();
             if (search.checkStopped() || !probe(next(probes), search)) {
                 return;

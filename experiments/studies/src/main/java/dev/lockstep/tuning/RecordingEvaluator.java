@@ -3,6 +3,7 @@ package dev.lockstep.tuning;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ final class RecordingEvaluator implements Evaluator {
     private final Runnable beforeEvaluation;
     private final Map<Setting, Evaluation> results = new LinkedHashMap<>();
     private final List<Capsule> failures = new ArrayList<>();
+    private final List<Setting> failedSettings = new ArrayList<>();
 
     RecordingEvaluator(Evaluator evaluator, Runnable beforeEvaluation) {
         this.evaluator = evaluator;
@@ -27,7 +29,7 @@ final class RecordingEvaluator implements Evaluator {
         Evaluation evaluation = evaluator.evaluate(setting, seeds);
         if (evaluation != null) {
             results.merge(setting, evaluation, (first, later) -> later.seeds() > first.seeds() ? later : first);
-            failures.addAll(evaluation.failures());
+            addFailures(setting, evaluation);
         }
         return evaluation;
     }
@@ -40,8 +42,18 @@ final class RecordingEvaluator implements Evaluator {
     @Override
     public Map<Setting, Evaluation> evaluateEach(List<Setting> settings, long seed) {
         Map<Setting, Evaluation> each = evaluator.evaluateEach(settings, seed);
-        each.values().forEach(evaluation -> failures.addAll(evaluation.failures()));
+        each.forEach(this::addFailures);
         return each;
+    }
+
+    private void addFailures(Setting setting, Evaluation evaluation) {
+        failures.addAll(evaluation.failures());
+        failedSettings.addAll(Collections.nCopies(evaluation.failures().size(), setting));
+    }
+
+    /** Returns the setting of each of {@link #failures}. */
+    List<Setting> failedSettings() {
+        return List.copyOf(failedSettings);
     }
 
     /** Returns the result of {@link #evaluate} for each setting, in order: the first with the most seeds. */

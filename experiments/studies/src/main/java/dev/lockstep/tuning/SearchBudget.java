@@ -12,6 +12,7 @@ final class SearchBudget {
 
     private final LongSupplier nanoTime;
     private final ProgressListener progress;
+    private final long budgetNanos;
     private final long deadlineNanos;
     private boolean isInterrupted;
     private boolean hasDeadline = true;
@@ -30,7 +31,8 @@ final class SearchBudget {
     SearchBudget(Duration budget, LongSupplier nanoTime, ProgressListener progress) {
         this.nanoTime = nanoTime;
         this.progress = progress;
-        this.deadlineNanos = nanoTime.getAsLong() + budget.toNanos();
+        this.budgetNanos = budget.toNanos();
+        this.deadlineNanos = nanoTime.getAsLong() + budgetNanos;
     }
 
     /** A handle for a group of runs in progress. Closing it unregisters them. */
@@ -85,6 +87,16 @@ final class SearchBudget {
     /** Returns whether the search must not start any more runs. */
     synchronized boolean isOver() {
         return isInterrupted || (hasDeadline && nanoTime.getAsLong() - deadlineNanos >= 0);
+    }
+
+    /** Returns whether this fraction of the time has passed. */
+    boolean hasSpent(double fraction) {
+        return deadlineNanos - nanoTime.getAsLong() <= (1 - fraction) * budgetNanos;
+    }
+
+    /** Returns the number of completed runs. */
+    synchronized long runs() {
+        return runs;
     }
 
     /** Sets the estimated number of remaining runs, for progress reporting. */

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Searches for a better setting of a scenario and validates it on fresh seeds. An instance can be used once. */
 public final class Tuner {
 
+    /** Probes accept no step by themselves, so they must leave most of a tight budget to the steps. */
+    private static final double PROBING_FRACTION = 1.0 / 3;
+
     private final TuningPlan plan;
     private final SearchBudget budget;
     private final RecordingEvaluator evaluator;
@@ -122,7 +125,7 @@ public final class Tuner {
     private void probe(TuningSearch search) {
         if (strategy == Strategy.MODEL && space.suitsModel()) {
             new ModelGuidedSearch(space, plan.goal(), plan.leastGain(), plan.seeds(), evaluator, space.dimensions())
-                    .run(search);
+                    .run(search, () -> budget.hasSpent(PROBING_FRACTION));
         }
     }
 
@@ -132,6 +135,18 @@ public final class Tuner {
         return hasSampled && !budget.isInterrupted()
                 ? analysis.run()
                 : analysis.unranked(ParameterEffects.Outcome.NOT_FITTED);
+    }
+
+    /** Returns the number of runs so far, including probes, the sample and the validation. */
+    @Internal
+    public long runs() {
+        return budget.runs();
+    }
+
+    /** Returns the setting of each of {@link Tuning#failures}, in the same order. */
+    @Internal
+    public List<Setting> failedSettings() {
+        return evaluator.failedSettings();
     }
 
     private Tuning result(TuningSearch search, Tuning.Ending ending) {

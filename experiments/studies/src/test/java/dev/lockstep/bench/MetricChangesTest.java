@@ -88,6 +88,17 @@ class MetricChangesTest {
         expect(compareReal("latencyMaxMillis", List.of(1.0), List.of(9.0), 1), false);
     }
 
+    @Test
+    void aRealCaseIsWorseIfItIsLessThanHalfAsFast() {
+        List<Double> before = List.of(100.0, 110.0);
+
+        expect(compareReal("operationsPerSecond", before, List.of(90.0, 95.0), 1), false);
+        expect(compareReal("operationsPerSecond", before, List.of(40.0, 70.0), 1), false, Kind.INCONCLUSIVE);
+        expect(compareReal("operationsPerSecond", before, List.of(40.0, 45.0), 1), true);
+        expect(compareReal("latencyP50Millis", before, List.of(230.0, 240.0), 1), true);
+        expect(compareReal("latencyP50Millis", List.of(0.1), List.of(0.5), 1), false, Kind.INCONCLUSIVE);
+    }
+
     /** Compares real runs whose heap trends have an error of 3, and whose messages per operation rose by a factor. */
     private static CaseComparison compareReal(String name, List<Double> before, List<Double> now, double messages) {
         List<MetricChanges.Pair> pairs = IntStream.range(0, before.size())

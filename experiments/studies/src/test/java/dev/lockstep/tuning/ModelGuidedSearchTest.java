@@ -121,6 +121,26 @@ class ModelGuidedSearchTest {
         assertThat(evaluator.asked).hasSize(3);
     }
 
+    @Test
+    void theBestProbeIsTriedWhenTheTimeForProbesIsUp() {
+        SyntheticEvaluator evaluator = new SyntheticEvaluator(ModelGuidedSearchTest::smaller, setting -> 0, 0.005);
+        Evaluation start = evaluator.evaluate(Setting.START, SEEDS);
+        TuningSearch search = new TuningSearch(
+                PARAMETERS,
+                SEEDS,
+                evaluator,
+                new Acceptance(MORE, 0.05),
+                start,
+                Setting.START,
+                () -> evaluator.asked.size() >= 5);
+        ModelGuidedSearch probes = new ModelGuidedSearch(new SearchSpace(PARAMETERS), MORE, 0.05, SEEDS, evaluator, 3);
+
+        search.run(started -> probes.run(started, () -> evaluator.asked.size() >= 4));
+
+        assertThat(smaller(search.setting())).isGreaterThan(1);
+        assertThat(evaluator.asked).hasSize(5);
+    }
+
     /** At a true rate of 5 %, more than 17 of 200 has a probability of 1.2 %. */
     @Tag("validation")
     @Test

@@ -39,8 +39,20 @@ class TunerTest {
         int inSearch = tuner().sampling(0).run().failures().size();
         Tuner tuner = tuner();
         assertThat(tuner.run().failures()).hasSizeGreaterThan(inSearch);
+        assertThat(tuner.failedSettings())
+                .hasSizeGreaterThan(inSearch)
+                .allMatch(setting -> setting.changes().containsKey("options.breakAfter"));
         ParameterEffects.Sample sample = tuner.effects().sample();
         assertThat(sample.failed()).isPositive().isEqualTo(30 - sample.measured());
+    }
+
+    @Test
+    void theNumberOfRunsIncludesTheSample() {
+        Tuner without = tuner().sampling(0);
+        Tuner with = tuner().sampling(16);
+        without.run();
+        with.run();
+        assertThat(with.runs() - without.runs()).isBetween(1L, 16L);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,8 +30,15 @@ final class HeapMetrics {
 
     private HeapMetrics() {}
 
-    /** Returns the metrics of a measurement between two values of {@link System#nanoTime}. */
-    static SortedMap<String, Double> of(List<List<Histogram>> byServer, long fromNanos, long untilNanos) {
+    /**
+     * Returns the metrics of a measurement between two values of {@link System#nanoTime}.
+     *
+     * @param storedBytes the growth that the workload's data may explain. It widens the error, so it is not a leak
+     */
+    static SortedMap<String, Double> of(
+            List<List<Histogram>> byServer, long fromNanos, long untilNanos, long storedBytes) {
+        double minutes = (untilNanos - fromNanos) / (double) TimeUnit.MINUTES.toNanos(1);
+        double storedPerMinute = storedBytes / MEBIBYTE / minutes;
         int servers = byServer.size();
         SortedMap<String, Double> metrics = new TreeMap<>();
         List<HeapGrowth> growths = new ArrayList<>();
@@ -45,7 +53,7 @@ final class HeapMetrics {
             for (Histogram probe : measured) {
                 metrics.merge(ProcessMetric.LONGEST_PROBE.of(node), probe.tookNanos() / NANOS_PER_MILLI, Math::max);
             }
-            Series worst = worstSeries(measured, fromNanos);
+            Series worst = worstSeries(measured, fromNanos, storedPerMinute);
             if (worst != null) {
                 growths.add(worst.growth);
                 int server = node;
@@ -65,7 +73,7 @@ final class HeapMetrics {
     }
 
     /** A restart empties the heap, so each process of a server has a trend of its own. */
-    private static @Nullable Series worstSeries(List<Histogram> probes, long fromNanos) {
+    private static @Nullable Series worstSeries(List<Histogram> probes, long fromNanos, double storedPerMinute) {
         Map<HeapGrowth, List<Histogram>> byGrowth = new LinkedHashMap<>();
         probes.stream()
                 .collect(Collectors.groupingBy(Histogram::startedNanos, TreeMap::new, Collectors.toList()))
@@ -76,6 +84,10 @@ final class HeapMetrics {
                         mebibytes.put(nanos / NANOS_PER_SECOND, probe.bytes() / MEBIBYTE);
                     }
                     HeapGrowth.ofSeries(mebibytes.tailMap((double) HeapGrowth.FIRST_PROBE_SECONDS))
+                            .map(growth -> new HeapGrowth(
+                                    growth.mebibytesPerMinute(),
+                                    growth.error() + storedPerMinute,
+                                    growth.collections()))
                             .ifPresent(growth -> byGrowth.put(
                                     growth,
                                     ofProcess.subList(ofProcess.size() - growth.collections(), ofProcess.size())));

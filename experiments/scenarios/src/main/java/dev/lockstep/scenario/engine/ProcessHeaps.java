@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.realtime.ProcessMeter;
 import dev.lockstep.realtime.ProcessMeter.Histogram;
 import dev.lockstep.scenario.HeapGrowth;
@@ -18,6 +19,8 @@ final class ProcessHeaps {
     private final ProcessCluster processes;
     private final int servers;
     private final boolean isPeriodic;
+    private final StoredData data = new StoredData();
+    private long dataBytesBefore;
     private double nextSeconds = HeapGrowth.FIRST_PROBE_SECONDS;
     private @Nullable Long requestedNanos;
 
@@ -26,6 +29,14 @@ final class ProcessHeaps {
         this.processes = processes;
         this.servers = servers;
         this.isPeriodic = measured.toSeconds() >= HeapGrowth.MIN_SECONDS;
+    }
+
+    void beginMeasuring() {
+        dataBytesBefore = data.bytes();
+    }
+
+    void invoked(Operation operation) {
+        data.add(operation);
     }
 
     /** Requests a probe if one is due. All servers pause at once, which delays the fewest operations. */
@@ -59,7 +70,11 @@ final class ProcessHeaps {
 
     /** Returns the metrics of a measurement between two values of {@link System#nanoTime}. */
     SortedMap<String, Double> metrics(long fromNanos, long untilNanos) {
-        return HeapMetrics.of(meters().stream().map(ProcessMeter::histograms).toList(), fromNanos, untilNanos);
+        return HeapMetrics.of(
+                meters().stream().map(ProcessMeter::histograms).toList(),
+                fromNanos,
+                untilNanos,
+                Math.max(0, data.bytes() - dataBytesBefore));
     }
 
     private List<ProcessMeter> meters() {

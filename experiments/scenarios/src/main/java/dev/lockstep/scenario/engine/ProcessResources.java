@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.realtime.GarbageUse;
 import dev.lockstep.realtime.ProcessMeter;
 import dev.lockstep.realtime.ProcessMeter.Reading;
@@ -71,6 +72,16 @@ final class ProcessResources {
     synchronized void beginMeasuring() {
         first = read();
         addPeaks(first);
+        if (heaps != null) {
+            heaps.beginMeasuring();
+        }
+    }
+
+    /** Counts the data that an operation stores, which the leak check allows for. */
+    synchronized void invoked(Operation operation) {
+        if (heaps != null) {
+            heaps.invoked(operation);
+        }
     }
 
     /** Ends the measurement, unless it has ended or never began. */

@@ -5,6 +5,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.realtime.RealTimeHost;
 import dev.lockstep.scenario.ProcessCluster;
 import dev.lockstep.scenario.Processes;
@@ -23,6 +24,7 @@ final class ProcessRun implements Observer, AutoCloseable {
     private final ProcessCluster processes;
     private @Nullable ProcessLinks links;
     private @Nullable ProcessResources resources;
+    private boolean probesHeap;
 
     /** Validates the scenario, and starts nothing. */
     ProcessRun(RunComponents components, Processes settings) {
@@ -48,6 +50,7 @@ final class ProcessRun implements Observer, AutoCloseable {
     void installOn(RealTimeHost host, Duration warmUp, boolean probesHeap) {
         ProcessLinks network = new ProcessLinks(host, components.network());
         links = network;
+        this.probesHeap = probesHeap;
         Duration measured = components.scenario().duration().minus(warmUp);
         ProcessHeaps heaps =
                 probesHeap ? new ProcessHeaps(processes, components.cluster().replicas(), measured) : null;
@@ -95,7 +98,11 @@ final class ProcessRun implements Observer, AutoCloseable {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(NodeLifecycle.Paused.class, NodeLifecycle.Resumed.class, NodeLifecycle.Crashed.class);
+        return List.of(
+                NodeLifecycle.Paused.class,
+                NodeLifecycle.Resumed.class,
+                NodeLifecycle.Crashed.class,
+                ClientEvent.Invoked.class);
     }
 
     /** A crash resumes too: events arrive late, so the pause before it may have hit the next process. */
@@ -105,6 +112,8 @@ final class ProcessRun implements Observer, AutoCloseable {
             processes.setPaused(node, true);
         } else if (event instanceof NodeLifecycle.Resumed || event instanceof NodeLifecycle.Crashed) {
             processes.setPaused(node, false);
+        } else if (event instanceof ClientEvent.Invoked invoked && probesHeap) {
+            resources().invoked(invoked.operation());
         }
     }
 

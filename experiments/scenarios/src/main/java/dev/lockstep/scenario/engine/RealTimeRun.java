@@ -205,7 +205,6 @@ public final class RealTimeRun {
                 processes.start(() -> isStopped);
             }
             host.run(duration);
-
         } catch (InvariantViolation e) {
             failure = e;
         } catch (IllegalStateException e) {

@@ -3,13 +3,20 @@ package dev.lockstep.scenario.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.lockstep.metric.ResourceMetrics;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Value;
 import dev.lockstep.realtime.ProcessMeter.Histogram;
 import dev.lockstep.scenario.ProcessMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeapMetricsTest {
     private static final long SECOND = 1_000_000_000;
@@ -36,7 +43,7 @@ class HeapMetricsTest {
     }
 
     private static Map<String, Double> metrics(List<List<Histogram>> servers) {
-        return HeapMetrics.of(servers, 0, 120 * SECOND);
+        return HeapMetrics.of(servers, 0, 120 * SECOND, 0);
     }
 
     @Test
@@ -49,6 +56,30 @@ class HeapMetricsTest {
                 .containsExactlyInAnyOrder(Stream.of("byte[]", "int[]", "java.util.HashMap$Node", "org.example.Session")
                         .map(name -> ProcessMetric.growthPrefix(1) + name)
                         .toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 30, true", "100000, 30, false", "100000, 200, true"})
+    void growthThatNewKeysCanExplainIsNoLeak(int keys, long mebibytesPerMinute, boolean isLeak) {
+        StoredData data = new StoredData();
+        for (int write = 0; write < 100_000; write++) {
+            data.add(new KeyValueOperation.Put("k" + write % keys, new Value("v", 100)));
+        }
+        Map<String, Double> metrics =
+                HeapMetrics.of(List.of(process(0, 120, mebibytesPerMinute)), 0, 120 * SECOND, data.bytes());
+
+        assertThat(ResourceMetrics.showsLeak(new TreeMap<>(metrics))).isEqualTo(isLeak);
+    }
+
+    @Test
+    void appendsCountWithTheVersionsThatAServerMayCache() {
+        StoredData data = new StoredData();
+        for (int write = 0; write < 1000; write++) {
+            data.add(new KeyValueOperation.Append("k", new Value("v", 99)));
+        }
+        long versions = LongStream.rangeClosed(501, 1000).sum() * 100;
+
+        assertThat(data.bytes()).isEqualTo(1024 + 2 * (100_000 + versions));
     }
 
     @Test
