@@ -41,18 +41,4 @@ public sealed interface ClientMessage extends Message {
             return ContentHash.of("published").add(item).value();
         }
     }
-
-    /** Reports that the item is older than those the node remembers, so it may or may not have been disseminated. */
-    record Expired(long item) implements ClientMessage {
-
-        @Override
-        public int sizeBytes() {
-            return HEADER_BYTES;
-        }
-
-        @Override
-        public long contentHash() {
-            return ContentHash.of("expired").add(item).value();
-        }
-    }
 }

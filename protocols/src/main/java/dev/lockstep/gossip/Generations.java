@@ -3,29 +3,44 @@ package dev.lockstep.gossip;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 
 /**
  * Bounds the items that a node remembers in order to recognize duplicates. It keeps two generations of them, and drops
- * the older one whenever a new one begins. Ids increase with time, so it then treats every id up to the highest one that
- * it dropped as a duplicate.
+ * the older one whenever a new one begins. It then treats every id up to the highest one that it dropped as a duplicate.
+ * Ids follow the order of invocations, so this never affects an item that is younger than one generation.
  */
 @Internal
 public final class Generations {
 
-    /** An item is remembered for at least this long. */
-    public static final Duration LENGTH = Duration.ofMinutes(2);
+    /** The number of rounds in a generation. An epidemic reaches a million nodes in about 35. */
+    public static final int ROUNDS = 120;
 
     /** The highest dropped id while none has been dropped. Seeded rumors have negative ids. */
     public static final long NONE_DROPPED = Long.MIN_VALUE;
 
-    private static final long LENGTH_NANOS = LENGTH.toNanos();
+    private static final long SHORTEST_NANOS = Duration.ofMinutes(2).toNanos();
 
     private Generations() {}
 
-    /** Returns the number of the current generation. It never changes in revisions that forget nothing. */
-    public static int current(NodeContext context) {
-        int generation = (int) (context.monotonicNanos() / LENGTH_NANOS);
-        return generation != 0 && RuntimeFeature.BOUNDED_DEDUPLICATION.isIn(context) ? generation : 0;
+    /** Returns the length of a generation for a protocol whose rounds last as long as the longer of two intervals. */
+    public static long lengthNanos(long rounds, Duration first, Duration second) {
+        // the conversion from double saturates
+        return Math.max(SHORTEST_NANOS, (long) ((double) rounds * Math.max(first.toNanos(), second.toNanos())));
+    }
+
+    /** Returns whether a generation has ended. None does in revisions that forget nothing. */
+    public static boolean hasEnded(NodeContext context, long startNanos, long lengthNanos) {
+        return context.monotonicNanos() - startNanos >= lengthNanos
+                && RuntimeFeature.BOUNDED_DEDUPLICATION.isIn(context);
+    }
+
+    /** Returns a client that retries an item only while a quarter of a generation remains for it to spread. */
+    public static PublishingClient client(
+            NodeContext context, Duration retryTimeout, Cluster cluster, long lengthNanos) {
+        return RuntimeFeature.BOUNDED_DEDUPLICATION.isIn(context)
+                ? new PublishingClient(retryTimeout, cluster, lengthNanos / 4 * 3)
+                : new PublishingClient(retryTimeout, cluster);
     }
 }

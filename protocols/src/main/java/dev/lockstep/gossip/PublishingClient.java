@@ -1,7 +1,6 @@
 package dev.lockstep.gossip;
 
 import dev.lockstep.flow.RequestWindow;
-import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.node.Message;
@@ -18,6 +17,7 @@ import dev.lockstep.protocol.Outcome;
 import dev.lockstep.random.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +39,9 @@ public final class PublishingClient implements Node {
 
     private final Duration retryTimeout;
     private final Cluster cluster;
+    private final long maxAgeNanos;
+
+    /** In the order of their invocations. */
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
     /** The number of times that the timer has been set since the last acknowledgment. */
@@ -47,7 +50,7 @@ public final class PublishingClient implements Node {
     /** The longest time that an acknowledgment took since the last round. */
     private long slowestNanos;
 
-    private record Pending(Publish publish, long sentNanos) {}
+    private record Pending(Publish publish, long invokedNanos, long sentNanos) {}
 
     /** The purpose of the random number that selects the target node. */
     private enum Draw implements Purpose {
@@ -66,6 +69,12 @@ public final class PublishingClient implements Node {
      * @param retryTimeout how long to wait for an acknowledgment before publishing to another node
      */
     public PublishingClient(Duration retryTimeout, Cluster cluster) {
+        this(retryTimeout, cluster, Long.MAX_VALUE);
+    }
+
+    /** Creates a client that abandons an operation of the given age instead of retrying it. */
+    PublishingClient(Duration retryTimeout, Cluster cluster, long maxAgeNanos) {
+        this.maxAgeNanos = maxAgeNanos;
         this.retryTimeout = retryTimeout;
         this.cluster = cluster;
     }
@@ -81,11 +90,6 @@ public final class PublishingClient implements Node {
             invoke(context, invoke);
         } else if (message instanceof Published published) {
             onPublished(context, published.item());
-        } else if (message instanceof Expired expired && pending.remove(expired.item()) != null) {
-            context.emit(new Abandoned(expired.item(), "the item is too old to be deduplicated"));
-            if (pending.isEmpty()) {
-                context.cancelTimer(ClientTimer.RETRY);
-            }
         }
     }
 
@@ -106,23 +110,37 @@ public final class PublishingClient implements Node {
         if (silentRounds > 0) {
             context.emit(FaultSymptom.CLIENT_TIMEOUT);
         }
-        dueItems(context).forEach(publish -> sendToRandomNode(context, publish));
+        abandonOldItems(context);
+        dueItems(context).forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));
         silentRounds++;
-        beginRound(context);
+        if (!pending.isEmpty()) {
+            beginRound(context);
+        }
+    }
+
+    private void abandonOldItems(NodeContext context) {
+        for (Iterator<Pending> items = pending.values().iterator(); items.hasNext(); ) {
+            Pending oldest = items.next();
+            if (context.monotonicNanos() - oldest.invokedNanos < maxAgeNanos) {
+                return;
+            }
+            items.remove();
+            context.emit(new Abandoned(oldest.publish.item(), "nodes would soon ignore the item as too old"));
+        }
     }
 
     /**
      * Returns the items to resend, oldest first. Beyond a minimum, they are resent only while nodes respond, and not
      * if they may still wait in an inbox. Otherwise each round would double the backlog of an overloaded cluster.
      */
-    private List<Publish> dueItems(NodeContext context) {
+    private List<Pending> dueItems(NodeContext context) {
         int minimum = RequestWindow.minimum(context, cluster);
         int whileSilent = silentRounds > FULL_ROUNDS ? Math.min(minimum, LIMITED_ROUND_ITEMS) : minimum;
         int limit = silentRounds == 0 ? pending.size() : whileSilent;
-        List<Publish> due = new ArrayList<>();
+        List<Pending> due = new ArrayList<>();
         for (Pending item : pending.values().stream().limit(limit).toList()) {
             if (due.size() < minimum || context.monotonicNanos() - item.sentNanos > 2 * slowestNanos) {
-                due.add(item.publish);
+                due.add(item);
             }
         }
         return due;
@@ -143,11 +161,11 @@ public final class PublishingClient implements Node {
             silentRounds = 1;
             beginRound(context);
         }
-        sendToRandomNode(context, publish);
+        sendToRandomNode(context, publish, context.monotonicNanos());
     }
 
-    private void sendToRandomNode(NodeContext context, Publish publish) {
-        pending.put(publish.item(), new Pending(publish, context.monotonicNanos()));
+    private void sendToRandomNode(NodeContext context, Publish publish, long invokedNanos) {
+        pending.put(publish.item(), new Pending(publish, invokedNanos, context.monotonicNanos()));
         context.send((int) Draws.below(context.draw(Draw.NODE), cluster.replicas()), publish);
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Verdicts;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,5 +32,38 @@ class ForgottenItemsTest {
         assertThat(result.operations().abandoned()).isPositive();
         assertThat(result.operations().pending()).isZero();
         assertThat(runWithIsolatedClient(protocol, 4).operations().abandoned()).isZero();
+    }
+
+    private static void assertNothingIsLost(String fields) {
+        String yaml = "{protocol: rumor, clients: 1, " + fields + ", runtimeRevision: ";
+
+        assertThat(Runner.run(Scenario.fromYaml(yaml + "5}"), 1).measures().get("residue"))
+                .isNotNull()
+                .isEqualTo(
+                        Runner.run(Scenario.fromYaml(yaml + "4}"), 1).measures().get("residue"));
+    }
+
+    @Test
+    void aLongPeriodLosesNoRumor() {
+        assertNothingIsLost("nodes: 50, duration: 40m, options: {period: 1m, k: 3},"
+                + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}");
+    }
+
+    @Test
+    void nodesThatAreMostlyIdleLoseNoRumor() {
+        assertNothingIsLost("nodes: 30, duration: 5h, options: {timing: PERIODIC, k: 2},"
+                + " workload: {openLoop: {rate: 0.02, stop: 290m, operations: {readShare: 0}}}");
+    }
+
+    /** The restarted node has forgotten nothing, so it would accept an item that its neighbours ignore. */
+    @Test
+    void aRestartedNodeDoesNotBroadcastAnItemThatIsTooOld() {
+        Verdicts.assertPassed(Runner.run(
+                Scenario.fromYaml("{protocol: broadcast, nodes: 3, clients: 2, duration: 9m,"
+                        + " checks: {synchronousHop: 50ms},"
+                        + " workload: {openLoop: {rate: 1, stop: 400s, operations: {readShare: 0}}},"
+                        + " faults: [{isolate: {node: 4, at: 20s, lasts: 6m}},"
+                        + " {crash: {node: 1, at: 5m, restartAfter: 1s}}]}"),
+                1));
     }
 }

@@ -91,6 +91,8 @@ final class BroadcastAudit extends NodeAudit<BroadcastNode> {
     @Override
     protected void afterTimeout(Timer timer) {
         overlay.afterTimeout(timer);
+        // the node stops asking for messages that have become too old
+        missing.keySet().removeIf(node::hasDelivered);
         for (Effects.Sent sent : effects.sent()) {
             if (sent.message() instanceof Graft graft) {
                 checkNot(node.hasDelivered(graft.id()), "only a missing message is grafted");

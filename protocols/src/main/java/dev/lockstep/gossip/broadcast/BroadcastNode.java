@@ -1,6 +1,5 @@
 package dev.lockstep.gossip.broadcast;
 
-import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.Generations;
@@ -40,7 +39,7 @@ final class BroadcastNode implements Node {
     // The delivered messages, as received, in two generations.
     private Map<Long, Gossip> delivered = new HashMap<>();
     private Map<Long, Gossip> deliveredEarlier = Collections.emptyMap();
-    private int generation;
+    private long generationStartNanos;
     private long highestDropped = Generations.NONE_DROPPED;
 
     private boolean shuffling;
@@ -144,9 +143,10 @@ final class BroadcastNode implements Node {
             context.emit(new BroadcastEvent.Broadcast(publish.item()));
             deliver(context, self, new Gossip(publish.item(), publish.bytes(), 0));
         }
-        context.send(
-                client,
-                remembered(publish.item()) == null ? new Expired(publish.item()) : new Published(publish.item()));
+        // an item that is too old may never have been delivered
+        if (remembered(publish.item()) != null) {
+            context.send(client, new Published(publish.item()));
+        }
     }
 
     private void gossip(NodeContext context, int from, Gossip gossip) {
@@ -197,9 +197,8 @@ final class BroadcastNode implements Node {
     }
 
     private void forgetOldMessages(NodeContext context) {
-        int current = Generations.current(context);
-        if (current != generation) {
-            generation = current;
+        if (Generations.hasEnded(context, generationStartNanos, options.generationNanos())) {
+            generationStartNanos = context.monotonicNanos();
             deliveredEarlier.keySet().forEach(id -> highestDropped = Math.max(highestDropped, id));
             tree.abandonUpTo(highestDropped);
             deliveredEarlier = delivered;

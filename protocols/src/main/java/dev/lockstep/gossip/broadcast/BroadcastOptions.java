@@ -3,6 +3,7 @@ package dev.lockstep.gossip.broadcast;
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.gossip.Generations;
 import java.time.Duration;
 
 /**
@@ -74,6 +75,11 @@ public record BroadcastOptions(
                     + " must be at most the number of members that a node knows, views.active + views.passive = "
                     + known);
         }
+    }
+
+    /** Returns the time for which a node remembers a message, at least. */
+    long generationNanos() {
+        return Generations.lengthNanos(Generations.ROUNDS, graftTimeout, retryTimeout);
     }
 
     /** The strategy by which messages are forwarded. */

@@ -4,9 +4,9 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.FaultSymptom;
+import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.NoDuplicateDelivery;
 import dev.lockstep.gossip.NodeAudit;
-import dev.lockstep.gossip.PublishingClient;
 import dev.lockstep.gossip.RequestMilestones;
 import dev.lockstep.gossip.RequestsEnd;
 import dev.lockstep.gossip.Stability;
@@ -85,7 +85,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions>, Size
 
     @Override
     public Node client(BroadcastOptions options, Cluster cluster, NodeContext context) {
-        return new PublishingClient(options.retryTimeout(), cluster);
+        return Generations.client(context, options.retryTimeout(), cluster, options.generationNanos());
     }
 
     @Override

@@ -28,7 +28,7 @@ final class HotRumors {
     // The ids of the known rumors, in two generations.
     private LongSet seen = new LongSet();
     private @Nullable LongSet seenEarlier;
-    private int generation;
+    private long generationStartNanos;
     private long highestDropped = Generations.NONE_DROPPED;
     private int hot;
     private Rumor[] rumors = new Rumor[INITIAL_CAPACITY];
@@ -73,10 +73,10 @@ final class HotRumors {
         return rumor <= highestDropped;
     }
 
-    private void forgetOldRumors(NodeContext context) {
-        int current = Generations.current(context);
-        if (current != generation) {
-            generation = current;
+    /** Begins a new generation if the current one has lasted this long. */
+    void forgetOldRumors(NodeContext context, long generationNanos) {
+        if (Generations.hasEnded(context, generationStartNanos, generationNanos)) {
+            generationStartNanos = context.monotonicNanos();
             highestDropped = seenEarlier == null ? highestDropped : Math.max(highestDropped, seenEarlier.highest());
             seenEarlier = seen;
             seen = new LongSet();
@@ -151,7 +151,6 @@ final class HotRumors {
      * @return whether a rumor was removed
      */
     boolean endCycle(NodeContext context, RumorOptions options, long endedCycle) {
-        forgetOldRumors(context);
         BitSet lost = null;
         for (int i = 0; i < hot; i++) {
             if (learnt[i] < endedCycle && losesInterest(context, options, i)) {

@@ -2,7 +2,6 @@ package dev.lockstep.gossip.rumor;
 
 import static dev.lockstep.node.NodeAssertions.check;
 
-import dev.lockstep.gossip.ClientMessage.Expired;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.PeerChoice;
@@ -124,7 +123,10 @@ final class RumorNode implements Node {
             advanceTo(context, Periods.current(context, options));
         }
         inject(context, rumor);
-        context.send(client, known().isExpired(rumor.id()) ? new Expired(rumor.id()) : new Published(rumor.id()));
+        // a rumor that is too old may never have been delivered
+        if (!known().isExpired(rumor.id())) {
+            context.send(client, new Published(rumor.id()));
+        }
     }
 
     private void inject(NodeContext context, Rumor rumor) {
@@ -314,8 +316,9 @@ final class RumorNode implements Node {
 
     private void advanceTo(NodeContext context, long next) {
         if (next > cycle) {
-            if (known != null && options.removal() != Removal.NEVER && known.endCycle(context, options, cycle)) {
-                hot = null;
+            if (known != null && options.removal() != Removal.NEVER) {
+                known.forgetOldRumors(context, options.generationNanos(cluster));
+                hot = known.endCycle(context, options, cycle) ? null : hot;
             }
             cycle = next;
         }

@@ -3,6 +3,7 @@ package dev.lockstep.gossip.rumor;
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.Peers;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
@@ -174,6 +175,12 @@ public record RumorOptions(
 
     boolean isSynchronous() {
         return timing == Timing.SYNCHRONOUS;
+    }
+
+    /** Returns the time for which a node remembers a rumor, at least. On a ring, it may have to pass every node. */
+    long generationNanos(Cluster cluster) {
+        long hops = peers.selection() == Peers.Selection.RING ? cluster.replicas() : 0;
+        return Generations.lengthNanos(Math.max(Generations.ROUNDS, 2 * hops), period, retryTimeout);
     }
 
     /** Validates these options against the cluster. */

@@ -5,6 +5,7 @@ import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.EverybodyHears;
 import dev.lockstep.gossip.FaultSymptom;
+import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.NoDuplicateDelivery;
 import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.PublishingClient;
@@ -89,7 +90,9 @@ public final class RumorProtocol implements Protocol<RumorOptions>, SizedProtoco
 
     @Override
     public Node client(RumorOptions options, Cluster cluster, NodeContext context) {
-        return new PublishingClient(options.retryTimeout(), cluster);
+        return options.removal() == RumorOptions.Removal.NEVER
+                ? new PublishingClient(options.retryTimeout(), cluster)
+                : Generations.client(context, options.retryTimeout(), cluster, options.generationNanos(cluster));
     }
 
     @Override
