@@ -14,14 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeapProbe {
 
-    /** The time from the start of the measurement to the first probe. */
-    static final long FIRST_NANOS = 10_000_000_000L;
-
-    /** The minimum measurement time for probing. A shorter run would have too few probes for a trend. */
-    static final long SHORTEST_RUN_NANOS = 40_000_000_000L;
-
-    private static final long SHORTEST_INTERVAL_NANOS = 5_000_000_000L;
-    private static final int INTERVALS_PER_ELAPSED_TIME = 8;
     private static final double MEBIBYTE = 1 << 20;
     /** An upper bound for the traversal's identity set while it is resized, and its stack. */
     private static final int TRAVERSAL_BYTES_PER_OBJECT = 64;
@@ -46,14 +38,6 @@ final class HeapProbe {
         if (builder.recordObserver != null) {
             observers.add(builder.recordObserver);
         }
-    }
-
-    /**
-     * Returns the time to the next probe. It grows with the run, so that the number of probes is logarithmic in the
-     * run's length.
-     */
-    static long intervalNanos(long elapsedNanos) {
-        return Math.max(SHORTEST_INTERVAL_NANOS, elapsedNanos / INTERVALS_PER_ELAPSED_TIME);
     }
 
     /**

@@ -3,10 +3,6 @@ package dev.lockstep.realtime;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.management.JMException;
 
 /**
  * Measures the size of all reachable objects. The heap in use after a collection depends on the collector, since it may
@@ -15,12 +11,8 @@ import javax.management.JMException;
  */
 record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
 
-    private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
-
     /** The serial collector leaves dead objects in place, except in every fourth full collection. The histogram adds one. */
     private static final int SERIAL_COLLECTIONS = 3;
-
-    private static final Pattern ROW = Pattern.compile("^ *\\d+: +\\d+ +(\\d+) +(\\S+)", Pattern.MULTILINE);
 
     /** Forces full collections. There are no sizes by class if the JVM has no histogram. */
     static LiveHeap measure() {
@@ -28,17 +20,9 @@ record LiveHeap(long bytes, Map<String, Long> bytesByClass) {
         for (int i = 1; i < SERIAL_COLLECTIONS && isSet("UseSerialGC"); i++) {
             usedBytes = HeapUse.collected();
         }
-        try {
-            String histogram = DiagnosticCommands.execute("gcClassHistogram");
-            Map<String, Long> byClass = new TreeMap<>();
-            ROW.matcher(histogram)
-                    .results()
-                    .forEach(row -> byClass.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum));
-            Matcher total = TOTAL.matcher(histogram);
-            return new LiveHeap(total.find() ? Long.parseLong(total.group(1)) : usedBytes, byClass);
-        } catch (JMException notHotSpot) {
-            return new LiveHeap(usedBytes, Map.of());
-        }
+        return HeapHistogram.take()
+                .map(histogram -> new LiveHeap(histogram.totalBytes(), histogram.bytesByClass()))
+                .orElse(new LiveHeap(usedBytes, Map.of()));
     }
 
     /** Returns whether the JVM has this boolean option and it is enabled. */

@@ -1,5 +1,7 @@
 package dev.lockstep.realtime;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
@@ -373,8 +375,8 @@ public final class RealTimeHost implements Host, AutoCloseable {
             handles.forEach(NodeHandle::start);
             // only after the nodes have started, because messages to a node that is down are dropped
             schedulers.start();
-            if (heapProbe != null && durationNanos - measureFromNanos >= HeapProbe.SHORTEST_RUN_NANOS) {
-                scheduleProbe(heapProbe, HeapProbe.FIRST_NANOS);
+            if (heapProbe != null && durationNanos - measureFromNanos >= ProbeSchedule.MIN_SECONDS * NANOS_PER_SECOND) {
+                scheduleProbe(heapProbe, ProbeSchedule.FIRST_SECONDS);
             }
             monitor.during(() -> coordinator.runUntil(durationNanos), coordinator::events);
             if (run.termination().failure() == null) {
@@ -393,10 +395,11 @@ public final class RealTimeHost implements Host, AutoCloseable {
         }
     }
 
-    private void scheduleProbe(HeapProbe probe, long elapsedNanos) {
+    private void scheduleProbe(HeapProbe probe, double seconds) {
+        long elapsedNanos = Math.round(seconds * NANOS_PER_SECOND);
         schedule(measureFromNanos + elapsedNanos, host -> {
             monitor.sampleSuspended(() -> probe.measure(elapsedNanos));
-            scheduleProbe(probe, elapsedNanos + HeapProbe.intervalNanos(elapsedNanos));
+            scheduleProbe(probe, ProbeSchedule.nextSeconds(seconds));
         });
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.memory;
 
 import com.google.common.collect.Sets;
 import dev.lockstep.node.Node;
+import dev.lockstep.realtime.HeapHistogram;
 import dev.lockstep.realtime.HeapInspector;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,9 +138,9 @@ public final class HeapSuspects implements HeapInspector {
                                 .mapToLong(probe -> probe.getOrDefault(name, 0L))
                                 .toArray());
                 if (name.matches("\\[+[A-Z]|\\[*L?(java|jdk|sun)\\..*")) {
-                    ofJdk.put(readable(name), trend.growthPerMinute() / MEBIBYTE);
+                    ofJdk.put(HeapHistogram.sourceName(name), trend.growthPerMinute() / MEBIBYTE);
                 } else if (trend.rises() && trend.growth() >= SMALLEST_CLASS_BYTES) {
-                    others.put(readable(name), trend.growthPerMinute() / MEBIBYTE);
+                    others.put(HeapHistogram.sourceName(name), trend.growthPerMinute() / MEBIBYTE);
                 }
             }
         }
@@ -157,20 +158,5 @@ public final class HeapSuspects implements HeapInspector {
                 .limit(MAX_NAMES)
                 .forEach(rate -> largest.put(rate.getKey(), rate.getValue()));
         return largest;
-    }
-
-    /** Converts the JVM's name of an array class, such as {@code [B}, to that in source code. */
-    private static String readable(String name) {
-        if (name.startsWith("[L")) {
-            return name.substring(2, name.length() - 1) + "[]";
-        } else if (name.startsWith("[[")) {
-            return readable(name.substring(1)) + "[]";
-        }
-        int primitive = name.startsWith("[") ? "BCDFIJSZ".indexOf(name.charAt(1)) : -1;
-        return primitive < 0
-                ? name
-                : List.of("byte", "char", "double", "float", "int", "long", "short", "boolean")
-                                .get(primitive)
-                        + "[]";
     }
 }

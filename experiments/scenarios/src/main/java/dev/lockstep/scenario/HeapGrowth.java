@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.ProbeSchedule;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import java.util.ArrayList;
@@ -29,14 +30,12 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
 
     /** The shortest measurement in which the heap is probed. */
     @Internal
-    public static final int MIN_SECONDS = 40;
+    public static final int MIN_SECONDS = ProbeSchedule.MIN_SECONDS;
 
     /** The time from the start of the measurement to the first probe. */
     @Internal
-    public static final int FIRST_PROBE_SECONDS = 10;
+    public static final int FIRST_PROBE_SECONDS = ProbeSchedule.FIRST_SECONDS;
 
-    private static final double SHORTEST_INTERVAL_SECONDS = 5;
-    private static final double INTERVALS_PER_ELAPSED_TIME = 8;
     private static final double SECONDS_PER_MINUTE = 60;
 
     /** With fewer points, the confidence interval is too wide to be useful. */
@@ -92,7 +91,7 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
     /** Returns the time of the probe that follows one at this time, since measuring began. */
     @Internal
     public static double nextProbeSeconds(double seconds) {
-        return seconds + Math.max(SHORTEST_INTERVAL_SECONDS, seconds / INTERVALS_PER_ELAPSED_TIME);
+        return ProbeSchedule.nextSeconds(seconds);
     }
 
     /** Returns the {@link #margin} of a measurement of this length without noise, or empty if it is too short. */

@@ -1,22 +1,15 @@
 package dev.lockstep.server.child;
 
-import dev.lockstep.realtime.DiagnosticCommands;
-import java.lang.constant.ClassDesc;
+import dev.lockstep.realtime.HeapHistogram;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.management.JMException;
 
 /** Measures the live heap of this JVM with the JDK's class histogram, which forces a full collection. */
 final class ClassHistogram {
     /** The classes are sorted by size, and the rest is too small to explain a leak. */
     private static final int MAX_CLASSES = 200;
-
-    private static final Pattern ROW = Pattern.compile("^ *\\d+: +\\d+ +(\\d+) +(\\S+)", Pattern.MULTILINE);
-    private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
 
     private ClassHistogram() {}
 
@@ -26,35 +19,22 @@ final class ClassHistogram {
         // the first call takes long, but does not pause the server
         var unused = ManagementFactory.getPlatformMBeanServer();
         long startNanos = System.nanoTime();
-        try {
-            String text = DiagnosticCommands.execute("gcClassHistogram");
-            long tookNanos = System.nanoTime() - startNanos;
-            List<String> classes = ROW.matcher(text)
-                    .results()
+        Optional<String> text = HeapHistogram.text();
+        long tookNanos = System.nanoTime() - startNanos;
+        return text.flatMap(HeapHistogram::parse).map(histogram -> {
+            List<String> classes = histogram.bytesByClass().entrySet().stream()
                     .limit(MAX_CLASSES)
-                    .flatMap(row -> Stream.of(sourceName(row.group(2)), row.group(1)))
+                    .flatMap(row -> Stream.of(
+                            HeapHistogram.sourceName(row.getKey()),
+                            row.getValue().toString()))
                     .toList();
-            Matcher total = TOTAL.matcher(text);
-            return total.find(Math.max(0, text.lastIndexOf("Total")))
-                    ? Optional.of(Frame.of(
-                            Frame.Kind.HISTOGRAM, tookNanos, cpuNanos() - startCpuNanos, total.group(1), classes))
-                    : Optional.empty();
-        } catch (JMException notHotSpot) {
-            return Optional.empty();
-        }
-    }
-
-    /** Converts a name such as {@code [B} to {@code byte[]}. */
-    static String sourceName(String name) {
-        if (!name.startsWith("[")) {
-            return name;
-        }
-        String element = switch (name.charAt(1)) {
-            case '[' -> sourceName(name.substring(1));
-            case 'L' -> name.substring(2, name.length() - 1);
-            default -> ClassDesc.ofDescriptor(name.substring(1)).displayName();
-        };
-        return element + "[]";
+            return Frame.of(
+                    Frame.Kind.HISTOGRAM,
+                    tookNanos,
+                    cpuNanos() - startCpuNanos,
+                    Long.toString(histogram.totalBytes()),
+                    classes);
+        });
     }
 
     private static long cpuNanos() {
