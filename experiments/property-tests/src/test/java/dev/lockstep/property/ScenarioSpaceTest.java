@@ -35,6 +35,21 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "raft", liveness = true, set = "duration=30s")
     private static final class LiveWithFixedEnd {}
 
+    @Simulated(protocol = "raft", set = "checks.leaks=true")
+    private static final class WithLeakCheck {}
+
+    @Simulated(protocol = "raft", liveness = true, kinds = FaultKind.CRASH, set = "checks.leaks=true")
+    private static final class LiveWithLeakCheck {}
+
+    @Test
+    void theLeakCheckCanBeSetAndLivenessThenAddsEnoughLoad() {
+        assertThat(sample(WithLeakCheck.class, 5))
+                .allMatch(scenario -> scenario.checks().checksLeaks());
+        assertThat(sample(LiveWithLeakCheck.class, 5))
+                .allMatch(scenario -> scenario.checks().checksLeaks())
+                .allMatch(scenario -> scenario.duration().toMinutes() >= 5);
+    }
+
     @Test
     void triesHaveTriggersMessageFaultsAndChangingLoad() {
         List<Scenario> scenarios = sample(Defaults.class, 30);

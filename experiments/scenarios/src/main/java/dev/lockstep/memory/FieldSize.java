@@ -36,6 +36,7 @@ public final class FieldSize {
     private long totalBytes = -1;
     private @Nullable Class<?> type;
     private long votes;
+    private boolean holdsRecords;
 
     FieldSize() {
         this(null, new Object(), "");
@@ -77,6 +78,17 @@ public final class FieldSize {
     /** Returns the part of this path that grows by design. */
     FieldSize data() {
         return child(DATA, DATA);
+    }
+
+    /** Returns the same part, and marks it as holding objects that are also in storage. */
+    FieldSize records() {
+        FieldSize part = data();
+        part.holdsRecords = true;
+        return part;
+    }
+
+    boolean holdsRecords() {
+        return holdsRecords;
     }
 
     boolean isData() {
@@ -130,6 +142,9 @@ public final class FieldSize {
 
     /** Returns the class of the elements if these are collections or arrays of objects, and otherwise their own. */
     String elementClass() {
+        if (isData() && parent != null) {
+            return parent.elementClass();
+        }
         return children.stream()
                 .filter(child -> ELEMENTS.equals(child.step) && child.type != null)
                 .findFirst()

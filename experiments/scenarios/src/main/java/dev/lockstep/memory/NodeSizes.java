@@ -9,7 +9,6 @@ import dev.lockstep.statemachine.KeyValueState;
 import dev.lockstep.statemachine.KeyValueStore;
 import java.lang.reflect.Field;
 import java.util.Comparator;
-import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +69,8 @@ public final class NodeSizes {
         if (statics != null) {
             statics.forEach(graph.withoutViews()::add);
         }
-        Optional<FieldSize> sizes = measure(graph);
+        Optional<FieldSize> sizes = graph.measure(references -> references < MAX_REFERENCES);
+        work += graph.work();
         if (storage != null && statics == null) {
             graph.objects().forEach(object -> classes.add(object.getClass()));
         }
@@ -79,7 +79,8 @@ public final class NodeSizes {
 
     /**
      * Returns the sizes of what all nodes share: the fields of the protocol, and the static fields of its class and of
-     * the classes that were found in nodes. Empty if they are too large, or another run is changing them.
+     * the classes that were found in nodes. Empty if they are too large, or another thread is changing them. The cost is not part of the
+     * {@link #work}, because it depends on earlier runs.
      */
     public Optional<FieldSize> ofShared(Object protocol) {
         ObjectGraph graph = graph();
@@ -92,13 +93,13 @@ public final class NodeSizes {
                 statics.addAll(ClassLayout.of(type.getNestHost()).statics());
             }
             statics.forEach(graph::addStatic);
-            return measure(graph);
-        } catch (ConcurrentModificationException | LinkageError unreadable) {
+            return graph.measure(references -> references < MAX_REFERENCES);
+        } catch (RuntimeException | LinkageError unreadable) {
             return Optional.empty();
         }
     }
 
-    /** Returns the cost of all measurements, in references followed. */
+    /** Returns the cost of measuring the nodes, in references followed. */
     public long work() {
         return work;
     }
@@ -106,12 +107,6 @@ public final class NodeSizes {
     private ObjectGraph graph() {
         return new ObjectGraph(
                 layout, object -> ClassLayout.of(object.getClass()).isOutsideNodes());
-    }
-
-    private Optional<FieldSize> measure(ObjectGraph graph) {
-        Optional<FieldSize> sizes = graph.measure(references -> references < MAX_REFERENCES);
-        work += graph.work();
-        return sizes;
     }
 
     private Set<Object> records(Storage storage) {

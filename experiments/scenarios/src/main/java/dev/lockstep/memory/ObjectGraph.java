@@ -137,7 +137,7 @@ final class ObjectGraph {
             path.add(layout.objectBytes(shape.primitiveBytes(), 0), 1);
         } else if (seen.add(object)) {
             pending.add(object);
-            pendingPaths.add(isStored || isData.test(object) ? path.data() : path);
+            pendingPaths.add(isData.test(object) ? path.data() : isStored ? path.records() : path);
         }
     }
 
@@ -172,7 +172,7 @@ final class ObjectGraph {
         byClass.accept(array.getClass().getName(), bytes);
         if (array instanceof Object[] elements) {
             long count = followAll(Arrays.asList(elements), path);
-            (holdsStored ? path.data() : path).add(bytes, count);
+            (holdsStored ? path.records() : path).add(bytes, count);
         } else {
             // the used part of a buffer shows growth between two doublings of its capacity
             path.add(bytes, length < LONG_ARRAY ? 1 : Math.max(1, usedElements(array)));
@@ -250,13 +250,13 @@ final class ObjectGraph {
         FieldSize keys = path.child(FieldSize.KEYS, FieldSize.KEYS);
         map.forEach((key, value) -> {
             follow(value, values);
-            follow(key, value != null && stored.contains(value) ? keys.data() : keys);
+            follow(key, value != null && stored.contains(value) ? keys.records() : keys);
         });
     }
 
     private boolean addOverhead(Object container, long size, FieldSize path) {
         HeapLayout.Overhead overhead = layout.overhead(container, size);
-        (holdsStored ? path.data() : path).add(overhead.entryBytes() + overhead.arrayBytes(), size);
+        (holdsStored ? path.records() : path).add(overhead.entryBytes() + overhead.arrayBytes(), size);
         byClass.accept(overhead.entryClass(), overhead.entryBytes());
         byClass.accept(OBJECTS, overhead.arrayBytes());
         return true;

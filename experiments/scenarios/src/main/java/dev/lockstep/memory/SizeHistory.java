@@ -52,6 +52,7 @@ public final class SizeHistory {
         String field = "";
         String elementClass = "";
         boolean isData;
+        boolean holdsRecords;
     }
 
     public void add(long timeNanos, FieldSize sizes) {
@@ -64,6 +65,7 @@ public final class SizeHistory {
         series.field = size.field();
         series.elementClass = size.elementClass();
         series.isData = size.isData();
+        series.holdsRecords = size.holdsRecords();
         for (FieldSize child : size.children()) {
             if (child.totalBytes() >= SMALLEST_FIELD_BYTES) {
                 record(child, series.children.computeIfAbsent(child.key(), key -> new Series()));
@@ -107,9 +109,17 @@ public final class SizeHistory {
         });
     }
 
-    /** Returns the stored logs and workload data that grow. */
+    /** Returns the workload's data that grows. */
     public List<Growth> growthByDesign() {
-        return find(series -> series.isData && trend(series, Point::ownBytes).rises());
+        return find(series -> series.isData
+                && !series.holdsRecords
+                && trend(series, Point::ownBytes).rises());
+    }
+
+    /** Returns the fields that grow by objects which are also in storage. */
+    public List<Growth> storedGrowth() {
+        return find(
+                series -> series.holdsRecords && trend(series, Point::ownBytes).rises());
     }
 
     /** Returns the slowest leak that shows in a field whose size is otherwise constant, in bytes per minute. */
@@ -126,7 +136,7 @@ public final class SizeHistory {
 
     private void addNoise(Series series, List<Growth> all) {
         Trend own = trend(series, Point::ownBytes);
-        if (!series.isData && own.range() > RESOLUTION_BYTES) {
+        if ((!series.isData || series.holdsRecords) && own.range() > RESOLUTION_BYTES) {
             // floors must rise from block to block, so a leak has to outgrow the range in about half of the time
             all.add(new Growth(
                     series.field, series.elementClass, 2.0 * own.range() / own.minutes(), 0, own.last(), false));

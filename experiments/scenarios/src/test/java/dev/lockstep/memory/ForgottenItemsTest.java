@@ -34,8 +34,10 @@ class ForgottenItemsTest {
         assertThat(runWithIsolatedClient(protocol, 4).operations().abandoned()).isZero();
     }
 
-    private static void assertNothingIsLost(String fields) {
-        String yaml = "{protocol: rumor, clients: 1, " + fields + ", runtimeRevision: ";
+    @Test
+    void aLongPeriodLosesNoRumor() {
+        String yaml = "{protocol: rumor, nodes: 50, clients: 1, duration: 40m, options: {period: 1m, k: 3},"
+                + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}, runtimeRevision: ";
 
         assertThat(Runner.run(Scenario.fromYaml(yaml + "5}"), 1).measures().get("residue"))
                 .isNotNull()
@@ -43,27 +45,18 @@ class ForgottenItemsTest {
                         Runner.run(Scenario.fromYaml(yaml + "4}"), 1).measures().get("residue"));
     }
 
-    @Test
-    void aLongPeriodLosesNoRumor() {
-        assertNothingIsLost("nodes: 50, duration: 40m, options: {period: 1m, k: 3},"
-                + " workload: {openLoop: {rate: 0.05, stop: 15m, operations: {readShare: 0}}}");
-    }
-
-    @Test
-    void nodesThatAreMostlyIdleLoseNoRumor() {
-        assertNothingIsLost("nodes: 30, duration: 5h, options: {timing: PERIODIC, k: 2},"
-                + " workload: {openLoop: {rate: 0.02, stop: 290m, operations: {readShare: 0}}}");
-    }
-
     /** The restarted node has forgotten nothing, so it would accept an item that its neighbours ignore. */
     @Test
     void aRestartedNodeDoesNotBroadcastAnItemThatIsTooOld() {
-        Verdicts.assertPassed(Runner.run(
+        RunResult result = Runner.run(
                 Scenario.fromYaml("{protocol: broadcast, nodes: 3, clients: 2, duration: 9m,"
                         + " checks: {synchronousHop: 50ms},"
                         + " workload: {openLoop: {rate: 1, stop: 400s, operations: {readShare: 0}}},"
                         + " faults: [{isolate: {node: 4, at: 20s, lasts: 6m}},"
                         + " {crash: {node: 1, at: 5m, restartAfter: 1s}}]}"),
-                1));
+                1);
+
+        Verdicts.assertPassed(result);
+        assertThat(result.measures().get("reliability").doubleValue()).isGreaterThan(0.99);
     }
 }

@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,8 +81,37 @@ class LeakCheckTest {
     }
 
     @Test
-    void aStoredLogGrowsByDesign() {
-        assertVerdict(scenario(Keeps.STORED_LOG), CheckStatus.PASSED, "log holds stored records");
+    void aLogThatIsAlsoStoredAndNeverCompactedDoesNotPass() {
+        assertVerdict(scenario(Keeps.STORED_LOG), CheckStatus.UNDECIDED, "log (Receipt) grows");
+    }
+
+    @Test
+    void aPassStatesWhichStaticFieldsItCovers() {
+        assertVerdict(scenario(Keeps.NOTHING), CheckStatus.PASSED, "static fields were checked only in");
+    }
+
+    @Test
+    @Tag("ci")
+    void aNodeThatIsNotSampledPreventsAPass() {
+        assertVerdict(scenario(Keeps.TICKS_OF_NODE_40, "nodes=41"), CheckStatus.FAILED, " 40, ticks");
+        assertVerdict(scenario(Keeps.NOTHING, "clients=65"), CheckStatus.UNDECIDED, "only 66 of 67 nodes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRunIsNotAccusedOfWhatAConcurrentOneLeaks(boolean isOtherChecked) throws Exception {
+        RunResult alone = Runner.run(scenario(Keeps.NOTHING), 1);
+        FutureTask<RunResult> other =
+                new FutureTask<>(() -> Runner.run(scenario(Keeps.STATIC_LIST, "checks.leaks=" + isOtherChecked), 1));
+        new Thread(other).start();
+        RunResult beside;
+        do {
+            beside = Runner.run(scenario(Keeps.NOTHING), 1);
+            assertThat(leaks(beside.checks())).isEqualTo(leaks(alone.checks()));
+        } while (!other.isDone());
+
+        assertThat(beside.measures()).isEqualTo(alone.measures());
+        assertThat(other.get().violations()).hasSize(isOtherChecked ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -148,9 +178,10 @@ class LeakCheckTest {
                 "not steady");
     }
 
-    @Test
-    void aLeakReplaysFromItsCapsule() {
-        Run run = Runner.prepare(scenario(Keeps.CHAIN), 1);
+    @ParameterizedTest
+    @CsvSource({"CHAIN", "STATIC_LIST"})
+    void aLeakReplaysFromItsCapsule(Keeps keeps) {
+        Run run = Runner.prepare(scenario(keeps), 1);
         RunResult result = run.execute(ProgressListener.NONE);
         Capsule capsule =
                 LockstepMapper.json().bind(LockstepMapper.json().toTree(Capsule.of(run, result)), Capsule.class);
@@ -183,7 +214,15 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(strings = {"raft", "pbft", "rumor", "broadcast", "swim", "anti-entropy"})
+    @ValueSource(
+            strings = {
+                "raft, options: {snapshots: {everyEntries: 200, trailingEntries: 100}}",
+                "pbft",
+                "rumor",
+                "broadcast",
+                "swim",
+                "anti-entropy"
+            })
     void noBuiltInProtocolLeaks(String protocol) {
         assertVerdict(
                 Scenario.fromYaml("{protocol: " + protocol + ", nodes: 4, duration: 10m, checks: {leaks: true},"

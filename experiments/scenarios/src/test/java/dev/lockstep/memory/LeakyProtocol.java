@@ -37,6 +37,8 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         TICKS_OF_ONE_NODE,
         /** The same, but only after three minutes. */
         LATE_TICKS,
+        /** The same on node 40, from the start. */
+        TICKS_OF_NODE_40,
         STATIC_LIST,
         LIST_PER_CLIENT,
         /** The last version of each key. */
@@ -189,7 +191,9 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         public void timeout(NodeContext context, Timer timer) {
             boolean isLate = options.keeps() == Keeps.LATE_TICKS
                     && context.monotonicNanos() > Duration.ofMinutes(3).toNanos();
-            if (isLate || (options.keeps() == Keeps.TICKS_OF_ONE_NODE && context.id() == 1)) {
+            if (isLate
+                    || (options.keeps() == Keeps.TICKS_OF_NODE_40 && context.id() == 40)
+                    || (options.keeps() == Keeps.TICKS_OF_ONE_NODE && context.id() == 1)) {
                 ticks.add(new Receipt(new byte[options.bytes()]));
             }
             Waiting next = backlog.poll();

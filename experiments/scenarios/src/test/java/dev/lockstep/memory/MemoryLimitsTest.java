@@ -58,6 +58,21 @@ class MemoryLimitsTest {
     }
 
     @Test
+    void eachReplicaOnASharedMachineHasItsOwnLimit() {
+        RunResult result = Runner.run(
+                scenario(
+                        "nodes=4",
+                        "groups=2",
+                        "machines={count: 2, cores: 1}",
+                        "overrides=[{nodes: [0], memory: {limit: 4KiB}}]"),
+                1);
+
+        assertThat(result.faults())
+                .singleElement()
+                .satisfies(window -> assertThat(window.fault()).startsWith("exit of node 0"));
+    }
+
+    @Test
     void killsAreTheSameWhenTheRunIsStepped() {
         Scenario scenario = scenario("groups=2", "memory={limit: 20KiB, restartAfter: 2s}");
         RunResult result = Runner.run(scenario, 1);

@@ -77,6 +77,19 @@ class ReplicationKitTest {
         return "options: {stateMachine: '" + type.getName() + "'}";
     }
 
+    @Test
+    void aLeakInAHostedLibraryIsNamed() {
+        RunResult result = Runner.run(
+                Scenario.fromYaml("{protocol: fixed-leader, nodes: 3, clients: 1, duration: 5m, checks: {leaks: true},"
+                        + " workload: {openLoop: {rate: 4, operations: {keys: {count: 10}}}}}"),
+                1);
+
+        assertThat(result.violations())
+                .singleElement()
+                .satisfies(
+                        violation -> assertThat(violation.detail()).startsWith("in node 1, replies (Runnable) grows"));
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 3", "2, 6"})
     void aLibraryWithoutSnapshotsDoesNotPassTheirCheck(int groups, int nodes) {

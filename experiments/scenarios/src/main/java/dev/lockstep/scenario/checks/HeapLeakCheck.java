@@ -42,19 +42,25 @@ public final class HeapLeakCheck implements Invariant {
             doubt = excuse.map(reason -> detail + ", but " + reason).orElse(null);
             leak = excuse.isPresent() ? null : violation(detail).rule("unbounded-growth");
         } else if (growth.isEmpty()) {
-            doubt = "every heap must be probed for at least " + HeapGrowth.MIN_SECONDS + "s after the warm-up";
+            doubt = "every heap must be probed for at least " + HeapGrowth.MIN_SECONDS
+                    + "s after the warm-up, without --no-leak-check";
         } else {
-            examined = new Examined(
-                    examined.count(),
-                    examined.unit(),
-                    String.format(
-                            Locale.ROOT,
-                            "a leak of %.1f MiB per minute would have shown",
-                            heaps(measured)
-                                    .mapToDouble(HeapGrowth::margin)
-                                    .max()
-                                    .orElseThrow()));
+            examined = new Examined(examined.count(), examined.unit(), caveat(measured));
         }
+    }
+
+    /** Describes what a pass does not cover. */
+    private static String caveat(RealResult measured) {
+        double margin = heaps(measured).mapToDouble(HeapGrowth::margin).max().orElseThrow();
+        double excluded = HeapGrowth.ofRetained(measured);
+        String text = String.format(Locale.ROOT, "a leak of %.1f MiB per minute would have shown", margin);
+        return excluded > margin
+                ? text
+                        + String.format(
+                                Locale.ROOT,
+                                "; stored records, the workload's data and the checks grow by %.1f MiB per minute, and are excluded",
+                                excluded)
+                : text;
     }
 
     private static Stream<HeapGrowth> heaps(RealResult measured) {

@@ -48,8 +48,8 @@ public final class LeakCheck implements Invariant {
     public static final Duration ENOUGH = Duration.ofMinutes(5);
 
     private static final int SAMPLES = 160;
-    private static final int MAX_REPLICAS = 32;
-    private static final int MAX_CLIENTS = 8;
+    private static final int MAX_REPLICAS = 256;
+    private static final int MAX_CLIENTS = 64;
     private static final int MAX_LEADERS = 8;
     private static final int MAX_KEYS = 1 << 20;
 
@@ -207,7 +207,7 @@ public final class LeakCheck implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        verdict = new LeakVerdict(scenario, hasAppends, lifetimes, shared, tooLarge);
+        verdict = new LeakVerdict(scenario, hasAppends, lifetimes, shared, tooLarge, sampled.size());
         verdict.throwIfLeaking();
     }
 

@@ -38,7 +38,8 @@ final class LeakVerdict {
             boolean hasAppends,
             List<Lifetime> lifetimes,
             Lifetime shared,
-            SortedSet<Integer> tooLarge) {
+            SortedSet<Integer> tooLarge,
+            int sampledNodes) {
         this.scenario = scenario;
         this.hasAppends = hasAppends;
         Stream.concat(lifetimes.stream(), Stream.of(shared))
@@ -59,6 +60,14 @@ final class LeakVerdict {
                 .max(Comparator.comparing((Lifetime life) -> growthSoFar(life).isPresent())
                         .thenComparingLong(Lifetime::nanos))
                 .ifPresent(this::doubtShort);
+        if (sampledNodes < scenario.cluster().size()) {
+            doubts.add(new Undecided(
+                    LeakCheck.NAME,
+                    "the whole run",
+                    0,
+                    "only " + sampledNodes + " of " + scenario.cluster().size()
+                            + " nodes were sampled; use a smaller cluster"));
+        }
         if (!scenario.deployment().capabilities().isStateVisible()) {
             doubt(0, "what a whole server holds only in the local variables of its threads was not checked");
         }
@@ -85,6 +94,11 @@ final class LeakVerdict {
             } else {
                 doubt(life.node(), growth.text() + ", but not steadily; a longer run shows whether it is bounded");
             }
+        }
+        for (Growth growth : life.sizes().storedGrowth()) {
+            doubt(
+                    life.node(),
+                    growth.text() + ", but so does its storage, so it may be a log that has not been compacted yet");
         }
         byDesign.addAll(life.sizes().growthByDesign());
     }
@@ -165,13 +179,13 @@ final class LeakVerdict {
                         .orElse(""));
         byDesign.stream()
                 .max(Comparator.comparingDouble(Growth::bytesPerMinute))
-                .ifPresent(
-                        data -> parts.add(data.field() + " holds stored records or the workload's data, and grows by "
-                                + SizeText.of(data.bytesPerMinute()) + " per minute"));
+                .ifPresent(data -> parts.add(data.field() + " holds the workload's data, and grows by "
+                        + SizeText.of(data.bytesPerMinute()) + " per minute"));
         long nodes = decided.stream().map(Lifetime::node).distinct().count() - 1;
         if (nodes < scenario.cluster().size()) {
             parts.add(nodes + " of " + scenario.cluster().size() + " nodes were sampled");
         }
+        parts.add("static fields were checked only in the classes of the protocol and of the nodes' objects");
         if (decided.stream().anyMatch(Lifetime::hasThreads)) {
             parts.add("local variables of threads and the JDK's collection wrappers were not checked");
         }

@@ -188,12 +188,13 @@ public final class SimulatedRun {
     }
 
     public RunResult execute(ProgressListener progress) {
-        return outcomeOf(() -> runToVerdict(progress)).result();
+        return StaticsLock.execute(scenario(), () -> outcomeOf(() -> runToVerdict(progress)))
+                .result();
     }
 
     /** Runs {@code rest}, which ends the simulation, and the end-of-run checks. */
     EndedRun executeBy(Supplier<StopReason> rest) {
-        return outcomeOf(() -> end(() -> watched(rest)));
+        return StaticsLock.execute(scenario(), () -> outcomeOf(() -> end(() -> watched(rest))));
     }
 
     private EndedRun outcomeOf(Supplier<Ending> rest) {
@@ -212,7 +213,7 @@ public final class SimulatedRun {
     }
 
     public Run.Checked check(ProgressListener progress) {
-        CheckLedger ledger = runToVerdict(progress).ledger;
+        CheckLedger ledger = StaticsLock.execute(scenario(), () -> runToVerdict(progress)).ledger;
         return new Run.Checked(
                 ledger.checks(),
                 ledger.violation() == null ? Optional.empty() : collector().violation(ledger));
