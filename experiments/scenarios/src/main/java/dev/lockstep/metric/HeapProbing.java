@@ -46,7 +46,7 @@ public final class HeapProbing {
      * @param bounded the metrics of its thresholds
      */
     public static Optional<String> whyOmitted(Scenario scenario, boolean hasProcesses, Collection<String> bounded) {
-        if (bounded.stream().anyMatch(name -> isRequiredFor(name, hasProcesses))) {
+        if (scenario.checks().checksLeaks() || bounded.stream().anyMatch(name -> isRequiredFor(name, hasProcesses))) {
             return Optional.empty();
         } else if (hasProcesses && !scenario.faults().faults().isEmpty()) {
             return Optional.of("its pauses would disturb the recovery from the faults");

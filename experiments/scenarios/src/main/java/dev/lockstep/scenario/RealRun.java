@@ -77,7 +77,7 @@ public final class RealRun {
      *     do not support
      */
     public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) {
-        return onProcesses(scenario, seed, processes, warmUp, false);
+        return onProcesses(scenario, seed, processes, warmUp, scenario.checks().checksLeaks());
     }
 
     /**
