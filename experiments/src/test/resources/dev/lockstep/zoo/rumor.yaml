@@ -7,8 +7,8 @@ mutants:
     known: ChainSafe/js-libp2p-gossipsub issue 161
     edits:
       - in: gossip/rumor/HotRumors
-        replace: if (!seen.add(rumor.id())) {
-        by: if (!seen.add(rumor.id()) && position(rumor.id()) >= 0) {
+        replace: '!seen.add(rumor.id())) {'
+        by: (!seen.add(rumor.id()) && position(rumor.id()) >= 0)) {
   - name: sleeps-on-news
     fault: does not begin to tell what it has just heard
     known: model of Demers et al. 1987, section 1.4

@@ -43,10 +43,10 @@ public record SuiteTable(BenchSuite suite) {
         json.put("protocol", one.protocol());
         json.put("description", one.description());
         json.put("takesMinutes", one.isAlone());
-        json.put("real", one.runsInRealTime());
         json.put("target", one.target());
         json.put("acceptable", one.acceptable());
         json.put("critical", one.critical());
+        json.put("real", one.runsInRealTime());
         return json;
     }
 

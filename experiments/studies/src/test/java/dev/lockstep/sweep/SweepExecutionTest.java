@@ -118,7 +118,12 @@ class SweepExecutionTest {
                 "regionLinkMaxShare",
                 "replicaLagMax",
                 "catchUpSecondsMax",
-                "laggingReplicasAtEnd"));
+                "laggingReplicasAtEnd",
+                "stateBytesMax",
+                "stateBytesPerNode",
+                "stateGrowthBytesPerMinute",
+                "memoryMaxShare",
+                "outOfMemoryKills"));
         assertThat(cell.measures().keySet()).containsExactlyElementsOf(expected);
     }
 
