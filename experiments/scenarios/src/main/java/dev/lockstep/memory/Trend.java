@@ -44,8 +44,12 @@ public final class Trend {
         if (!rises()) {
             return false;
         }
-        int span = Math.max(1, blocks / 3);
-        return rate(blocks - 1 - span, blocks - 1) >= STEADY_RATE * rate(0, span) && hasRisenInLastBlock();
+        return lateRate() >= STEADY_RATE * rate(0, span()) && hasRisenInLastBlock();
+    }
+
+    /** Returns the highest steady growth per minute that the late part of the series could account for. */
+    public double steadyGrowthPerMinute() {
+        return Math.min(growthPerMinute(), lateRate() / STEADY_RATE);
     }
 
     /** Returns whether the floor rises in every block, by more than the noise. */
@@ -101,6 +105,15 @@ public final class Trend {
         int from = start(blocks - 1);
         int middle = (from + values.length) / 2;
         return values.length - from < 4 || highest(middle, values.length) > lowest(middle, values.length);
+    }
+
+    private double lateRate() {
+        return rate(blocks - 1 - span(), blocks - 1);
+    }
+
+    /** Returns the number of blocks over which the early and the late rate are measured. */
+    private int span() {
+        return Math.max(1, blocks / 3);
     }
 
     private double rate(int fromBlock, int toBlock) {

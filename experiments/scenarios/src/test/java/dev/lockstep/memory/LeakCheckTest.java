@@ -129,6 +129,19 @@ class LeakCheckTest {
     }
 
     @Test
+    void newKeysThatRunOutDoNotExcuseASteadyLeak() {
+        String keys = "workload.openLoop.operations.keys.count=300";
+        assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, keys), CheckStatus.FAILED, "ticks (Receipt)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {150, 300, 600, 1200, 2400, 5000})
+    void aStoreIsNotAccusedAtAnyStageOfFilling(int keys) {
+        Scenario scenario = scenario(Keeps.STORE, "workload.openLoop.operations.keys.count=" + keys);
+        assertThat(leaks(Runner.run(scenario, 1).checks()).status()).isNotEqualTo(CheckStatus.FAILED);
+    }
+
+    @Test
     void aBacklogIsNotAccused() {
         assertVerdict(scenario(Keeps.BACKLOG), CheckStatus.UNDECIDED, "does not keep up with the load");
     }

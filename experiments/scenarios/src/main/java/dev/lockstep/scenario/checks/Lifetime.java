@@ -108,13 +108,21 @@ final class Lifetime {
             return Optional.of("fewer than " + MIN_OPERATIONS + " operations would not fill even a small cache");
         } else if (hasAppends && VALUE_CLASSES.contains(growth.elementClass())) {
             return Optional.of("the workload appends to values");
-        } else if (isLike(growth, trend(sample -> sample.load.keys), 0, OBJECTS_PER_KEY)) {
+        } else if (isExplainedByNewKeys(growth)) {
             return Optional.of("the workload writes new keys about as fast; use fewer keys");
         } else if (isLike(growth, trend(Sample::storedRecords), 1 / TOLERANCE, TOLERANCE)
                 || (hasThreads && trend(Sample::storedBytes).rises())) {
             return Optional.of("so does its storage, so it may be a log that has not been compacted yet");
         }
         return Optional.empty();
+    }
+
+    /** New keys that run out cannot explain growth that continues at a steady rate. */
+    private boolean isExplainedByNewKeys(Growth growth) {
+        Trend keys = trend(sample -> sample.load.keys);
+        return keys.rises()
+                && growth.itemsPerMinute() > 0
+                && growth.itemsPerMinute() <= OBJECTS_PER_KEY * keys.steadyGrowthPerMinute();
     }
 
     /** Returns whether a field gains an element for each new key, or smoothly grows with them, as a store does while it fills. */
