@@ -68,10 +68,17 @@ public record ResourceUse(
         if (waitedNanos == null || othersNanos == null || processCpuNanos == null) {
             return null;
         }
-        long delayedNanos = Math.min(waitedNanos, othersNanos);
+        return isContended(waitedNanos, othersNanos, processCpuNanos, measuredNanos)
+                ? Long.valueOf(Math.min(waitedNanos, othersNanos))
+                : null;
+    }
+
+    /** Returns whether other processes made a measurement unreliable. All times have the same unit. */
+    @Internal
+    public static boolean isContended(double waited, double othersCpu, double processCpu, double measured) {
         // the background work of an idle machine would exceed the threshold of a light load
-        boolean wereOthersBusy = othersNanos > CONTENTION_THRESHOLD * measuredNanos;
-        return wereOthersBusy && delayedNanos > CONTENTION_THRESHOLD * processCpuNanos ? delayedNanos : null;
+        boolean wereOthersBusy = othersCpu > CONTENTION_THRESHOLD * measured;
+        return wereOthersBusy && Math.min(waited, othersCpu) > CONTENTION_THRESHOLD * processCpu;
     }
 
     /**

@@ -126,7 +126,8 @@ public final class BaselineReport {
         if (noted(List.of(one), MetricNote.Kind.UNKNOWN_DIRECTION).contains(name)) {
             return "WORSE? direction unknown";
         }
-        if (noted(List.of(one), MetricNote.Kind.INCONCLUSIVE).contains(name)) {
+        if (noted(List.of(one), MetricNote.Kind.INCONCLUSIVE).contains(name)
+                || noted(List.of(one), MetricNote.Kind.INTERFERENCE).contains(name)) {
             return "inconclusive";
         }
         return change.isWorse() ? "WORSE" : "";
@@ -185,6 +186,11 @@ public final class BaselineReport {
                     "throughput, median latency and the main resources are WORSE only beyond their noise;\n"
                             + "the other metrics, such as tail latency and availability, are not compared"));
         }
+        addNote(
+                notes,
+                MetricNote.Kind.INTERFERENCE,
+                "busy",
+                "other processes interfered with the baseline or with these runs; repeat on an idle machine");
         addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
         addNote(notes, MetricNote.Kind.REDEFINED, "redefined", "not compared until the baseline is saved again");
         addNote(
@@ -201,9 +207,13 @@ public final class BaselineReport {
         return hasHigherCosts() || cases.stream().anyMatch(CaseComparison::isRegression);
     }
 
-    /** Returns whether a metric is worse on average, but not significantly. */
+    /** Returns whether a metric is worse on average, but not significantly, or could not be measured reliably. */
     private boolean isInconclusive() {
-        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty();
+        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty() || hasInterference();
+    }
+
+    private boolean hasInterference() {
+        return !noted(cases, MetricNote.Kind.INTERFERENCE).isEmpty();
     }
 
     /** Returns the text of the verdict. */
@@ -214,6 +224,7 @@ public final class BaselineReport {
                 ? "no case is worse"
                 : "no significant regression, but INCONCLUSIVE without more seeds: " + String.join(", ", open);
         return (worse == 0 ? none : "WORSE in " + worse + " of " + cases.size() + " cases")
+                + (hasInterference() ? "; timings are INCONCLUSIVE, because other processes interfered" : "")
                 + (hasHigherCosts() ? "; EVENTS COST MORE" : "");
     }
 

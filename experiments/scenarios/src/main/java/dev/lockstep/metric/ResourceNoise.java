@@ -1,6 +1,8 @@
 package dev.lockstep.metric;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.ResourceValues;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,14 @@ public record ResourceNoise(double relative, double absolute, double batching) {
         return ResourceMetrics.errorOf(name)
                 .map(error -> new ResourceNoise(0, before.getOrDefault(error, 0.0) + now.getOrDefault(error, 0.0), 1))
                 .or(() -> Optional.ofNullable(LEVELS.get(name)));
+    }
+
+    /** Returns whether the values of a real run show that other processes interfered with it. */
+    public static boolean showsInterference(Map<String, Double> values) {
+        Double waiting = values.get(ResourceValues.name(ResourceFigure.WAITING_THREADS));
+        Double others = values.get(ResourceValues.name(ResourceFigure.OTHERS_CPU));
+        Double own = values.get(ResourceValues.name(ResourceFigure.PROCESS_CPU));
+        return waiting != null && others != null && own != null && ResourceUse.isContended(waiting, others, own, 1);
     }
 
     /** Returns whether a value rose by more than the noise, although that may be due to batching. */

@@ -6,6 +6,7 @@ import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.ResourceValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares every metric of one case with its baseline, over the seeds with which no check failed on either side. */
@@ -28,6 +30,10 @@ final class MetricChanges {
 
     /** The clients' metrics that are steady enough on real threads to be compared. */
     private static final Set<String> REAL_SPEEDS = Set.of("operationsPerSecond", "latencyP50Millis");
+
+    /** The compared resources that depend on what else the machine runs, as the speeds do. */
+    private static final Set<String> TIMED_RESOURCES =
+            Set.of(ResourceValues.CPU, ResourceValues.REPLICAS_CPU, ResourceValues.LONGEST_PAUSE);
 
     private static final double SPEED_NOISE = 0.25;
 
@@ -122,6 +128,12 @@ final class MetricChanges {
             return;
         }
         Difference difference = Difference.of(metric.name(), baseline.name(), first, other);
+        if (isDistortedByOtherProcesses(metric)) {
+            // also if it looks better, because a disturbed baseline can hide a regression
+            changes.add(new Change(difference, false));
+            note.accept(Kind.INTERFERENCE);
+            return;
+        }
         Grader.Rating rating = Grader.rate(metric, difference.first(), difference.other(), threshold);
         boolean isSuspect = rating == Grader.Rating.WORSE || rating == Grader.Rating.UNRATED;
         Double halfWidth = difference.difference().halfWidth();
@@ -147,6 +159,13 @@ final class MetricChanges {
         } else if (rating == Grader.Rating.UNRATED) {
             note.accept(Kind.UNKNOWN_DIRECTION);
         }
+    }
+
+    private boolean isDistortedByOtherProcesses(Metric metric) {
+        return (REAL_SPEEDS.contains(metric.name()) || TIMED_RESOURCES.contains(metric.name()))
+                && pairs.stream()
+                        .flatMap(pair -> Stream.of(pair.before(), pair.now()))
+                        .anyMatch(run -> ResourceNoise.showsInterference(run.figures()));
     }
 
     /** Returns the noise of a metric in real runs. */

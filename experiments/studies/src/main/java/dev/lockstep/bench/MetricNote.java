@@ -25,6 +25,8 @@ public record MetricNote(String measure, Kind kind, int before, int now) {
          */
         UNKNOWN_DIRECTION,
         /** The mean is worse by more than the threshold, but the change is not consistent across seeds. */
-        INCONCLUSIVE
+        INCONCLUSIVE,
+        /** Other processes interfered with a real run on either side, so a change of this timing is inconclusive. */
+        INTERFERENCE
     }
 }

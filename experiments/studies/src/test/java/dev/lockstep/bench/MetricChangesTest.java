@@ -17,6 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MetricChangesTest {
 
@@ -99,12 +101,47 @@ class MetricChangesTest {
         expect(compareReal("latencyP50Millis", List.of(0.1), List.of(0.5), 1), false, Kind.INCONCLUSIVE);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "resources.operation_replicas_cpu_us, 900, true",
+        "resources.operation_cpu_us, 900, true",
+        "resources.gc_longest_pause_ms, 900, true",
+        "latencyP50Millis, 900, true",
+        "operationsPerSecond, 10, true",
+        "resources.operation_replicas_allocated_bytes, 900, false"
+    })
+    void interferenceOnEitherSideMakesOnlyTimingsInconclusive(String name, double worse, boolean isTiming) {
+        Kind[] notes = isTiming ? new Kind[] {Kind.INTERFERENCE} : new Kind[0];
+
+        expect(compareReal(beside(0.05, name, 100), beside(0.05, name, worse)), true);
+        expect(compareReal(beside(0.05, name, 100), beside(1.8, name, worse)), !isTiming, notes);
+        expect(compareReal(beside(1.8, name, 100), beside(0.05, name, worse)), !isTiming, notes);
+        expect(compareReal(beside(1.8, name, 100), beside(0.05, name, 101)), false, notes);
+    }
+
+    /** Returns a real run during which other processes used this many cores. */
+    private static BaselineRun beside(double othersCores, String name, double value) {
+        SortedMap<String, Double> values = new TreeMap<>(Map.of(name, value));
+        values.put("resources.others_cpu_cores", othersCores);
+        values.put("resources.waiting_threads_cores", 0.4);
+        values.put("resources.process_cpu_cores", 0.2);
+        return new BaselineRun(1, "", true, values);
+    }
+
+    private static CaseComparison compareReal(BaselineRun before, BaselineRun now) {
+        return compareReal(List.of(new MetricChanges.Pair(before, now)));
+    }
+
     /** Compares real runs whose heap trends have an error of 3, and whose messages per operation rose by a factor. */
     private static CaseComparison compareReal(String name, List<Double> before, List<Double> now, double messages) {
         List<MetricChanges.Pair> pairs = IntStream.range(0, before.size())
                 .mapToObj(i ->
                         new MetricChanges.Pair(realRun(name, before.get(i), 1), realRun(name, now.get(i), messages)))
                 .toList();
+        return compareReal(pairs);
+    }
+
+    private static CaseComparison compareReal(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
                 new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), new TreeMap<>());
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
