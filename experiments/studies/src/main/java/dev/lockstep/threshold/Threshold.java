@@ -73,8 +73,7 @@ final class Threshold {
         }
         ThresholdMeasure measure = ThresholdMeasure.of(option + " " + text, form.group(1), metrics);
         Metric metric = metrics.require(measure.figure());
-        boolean isRatio = metric.unit() == Metric.Unit.RATIO;
-        double bound = measure.unit().parse(option + " " + text, form.group(3), measure.isCanonicalName(), isRatio);
+        double bound = BoundText.parse(option + " " + text, form.group(3), measure, metric);
         long windowNanos = parts.length == 1
                 ? 0
                 : WindowRule.parseLength(option + " " + text, NumberText.strip(parts[1]), measure);
