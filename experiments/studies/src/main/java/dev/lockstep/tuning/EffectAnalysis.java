@@ -8,6 +8,7 @@ import dev.lockstep.tuning.ParameterEffects.Outcome;
 import dev.lockstep.tuning.ParameterEffects.Prediction;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -27,6 +28,7 @@ final class EffectAnalysis {
     private static final int MAX_SEARCHED = 100;
 
     private static final double MIN_RESOLUTION = 0.02;
+    private static final double NEGLIGIBLE_RANGE = 0.01;
 
     private final SearchSpace space;
     private final ParameterEffects.Sample summary;
@@ -65,7 +67,9 @@ final class EffectAnalysis {
         Surrogate model = fit(sampled);
         Accuracy accuracy = accuracy(model, crossValidate());
         if (!(accuracy.rSquared() >= ParameterEffects.MIN_R_SQUARED)) {
-            return new ParameterEffects(Outcome.POOR_FIT, summary, accuracy, List.of(), List.of());
+            return isNearlyConstant()
+                    ? unranked(Outcome.NEARLY_CONSTANT)
+                    : new ParameterEffects(Outcome.POOR_FIT, summary, accuracy, List.of(), List.of());
         }
         VarianceDecomposition variance = new VarianceDecomposition(space, model.process());
         return new ParameterEffects(
@@ -93,6 +97,13 @@ final class EffectAnalysis {
             return Outcome.TOO_FEW_RUNS;
         }
         return sampled.stream().allMatch(one -> one.value == sampled.get(0).value) ? Outcome.CONSTANT : null;
+    }
+
+    private boolean isNearlyConstant() {
+        DoubleSummaryStatistics values = Stream.concat(sampled.stream(), searched.stream())
+                .mapToDouble(one -> one.value)
+                .summaryStatistics();
+        return values.getMax() - values.getMin() <= NEGLIGIBLE_RANGE * Math.abs(values.getAverage());
     }
 
     private Surrogate fit(List<Observation> sample) {

@@ -46,7 +46,9 @@ public record ParameterEffects(
         /** The search has a single parameter. */
         ONE_PARAMETER,
         /** The search was interrupted or did not start. */
-        NOT_FITTED
+        NOT_FITTED,
+        /** The model predicts poorly, and all results are within 1 % of each other. */
+        NEARLY_CONSTANT
     }
 
     /**

@@ -226,6 +226,13 @@ class EffectAnalysisTest {
     }
 
     @Test
+    void aGoalThatBarelyVariesIsNotBlamedOnTheModel() {
+        Evaluator flat = evaluator(
+                setting -> 100 + 0.1 * new Random(Mix.mix(1, setting.text().hashCode())).nextDouble(), 0);
+        assertUnranked(analyze(SPACE, flat, SIZE, SEEDS), Outcome.NEARLY_CONSTANT);
+    }
+
+    @Test
     void aConstantGoalRanksNothing() {
         assertUnranked(analyze(SPACE, evaluator(setting -> 0.1, 0), SIZE, SEEDS), Outcome.CONSTANT);
     }
