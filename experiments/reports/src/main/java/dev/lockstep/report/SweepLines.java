@@ -66,13 +66,14 @@ public final class SweepLines {
     public static Facts costFacts(String task, SweepResult result, int workers, double wallSeconds) {
         String cost = String.format(
                 Locale.ROOT,
-                "%,d of %,d runs in %.2f s wall-clock with %d %s, %.2f s of CPU",
+                "%,d of %,d runs in %.2f s wall-clock with %d %s%s",
                 result.runs(),
                 result.plan().runs(),
                 wallSeconds,
                 workers,
                 workers == 1 ? "worker" : "workers",
-                result.cpuSeconds());
+                // runs on real threads report their CPU time as a resource instead
+                result.cpuSeconds() > 0 ? String.format(Locale.ROOT, ", %.2f s of CPU", result.cpuSeconds()) : "");
         return Facts.of(new Fact(task, cost), new Fact("fingerprint", result.fingerprint()));
     }
 

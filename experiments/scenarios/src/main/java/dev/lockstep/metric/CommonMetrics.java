@@ -60,7 +60,9 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no operation succeeded")
                     .alsoNamed("latency.p99.99"),
-            Metric.millis("latencyMaxMillis", "Highest latency.")
+            Metric.millis(
+                            "latencyMaxMillis",
+                            "Highest latency. Like the percentiles, it is rounded up by at most 0.1 %, the precision of the histogram.")
                     .lowerIsBetter()
                     .absentWhen("no operation succeeded")
                     .alsoNamed("latency.max"),

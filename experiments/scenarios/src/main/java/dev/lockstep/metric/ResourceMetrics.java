@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class ResourceMetrics {
     private static final String NO_SUCCESS = "no operation succeeded";
     private static final String NO_TREND = "less than 40 s were measured, or the leak check is off";
-    private static final String UNREPORTED = "sampling is off, or the host does not report it";
+    private static final String UNREPORTED = "the host does not report it";
 
     /** These describe the load, the machine or Lockstep itself, and not what the protocol costs. */
     private static final Set<ResourceFigure> NEUTRAL = EnumSet.of(
@@ -77,7 +77,7 @@ public final class ResourceMetrics {
                     .absentWhen("the JVM does not report it"),
             Metric.millis(ResourceValues.LONGEST_PAUSE, "The longest of them.")
                     .lowerIsBetter()
-                    .absentWhen(UNREPORTED),
+                    .absentWhen("there was a collection while sampling was off, or " + UNREPORTED),
             Metric.count(
                             ResourceValues.THREADS,
                             "Peak number of Java threads. On real processes, of all servers together.")

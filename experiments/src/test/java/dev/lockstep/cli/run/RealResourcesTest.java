@@ -236,7 +236,17 @@ class RealResourcesTest {
     void onlyARealCaseOfASuiteHasResources() throws IOException {
         assertThat(execute(2, "bench", "--suite", suite(false))).contains("real: true");
         assertThat(execute(1, "bench", "--seeds=1", "--suite", suite(true)))
-                .containsPattern("MISSED +resources.live_heap_max_mib +[\\d.,]+ of under 1");
+                .containsPattern("MISSED +resources.live_heap_max_mib +[\\d.,]+ of under 1")
+                .doesNotContain("0.00 s of CPU");
+    }
+
+    @Test
+    void pausesAreCountedWithoutSampling() throws IOException {
+        Path file = Files.writeString(directory.resolve("scenario.yaml"), YAML);
+        String bound = "--threshold=" + ResourceValues.PAUSES + "<1000";
+
+        assertThat(execute(0, "real", file.toString(), "--warm-up=1ms", "--no-sampling", bound))
+                .contains("met: ");
     }
 
     private String suite(boolean isReal) throws IOException {
