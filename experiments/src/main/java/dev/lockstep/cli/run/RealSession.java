@@ -179,7 +179,9 @@ final class RealSession {
         }
         Map<String, String> parameters = RunArtifacts.parameters(options.changes.assignments());
         recorder.add(
-                comparable(comparison.real()), parameters, comparison.virtual().result());
+                withoutLeakCheck(comparable(comparison.real())),
+                parameters,
+                comparison.virtual().result());
         recorder.add(onThreads, parameters, comparison.real());
         report(comparison, renderer);
         return exitCode(comparison);
@@ -221,7 +223,7 @@ final class RealSession {
             }
             RealResult real = execute(Objects.requireNonNull(run), metrics);
             run = null;
-            return new Comparison(real, simulate(comparable(real)));
+            return new Comparison(real, simulate(withoutLeakCheck(comparable(real))));
         } catch (RunFailedException e) {
             throw explained(e);
         } catch (UnsupportedGuestException e) {
@@ -238,14 +240,20 @@ final class RealSession {
         return real.cryptography().comparable(simulated);
     }
 
+    /** The real heap decides the leak check; a simulation of the same length would be too short. */
+    private static Scenario withoutLeakCheck(Scenario scenario) {
+        return scenario.checks().checksLeaks()
+                ? scenario.toBuilder()
+                        .checks(scenario.checks().withLeaks(false))
+                        .unvalidated()
+                : scenario;
+    }
+
     private Prediction simulate(Scenario scenario) {
         long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
-            // the real heap decides the leak check; a simulation of the same length would be too short
             return Prediction.of(
-                    scenario.toBuilder()
-                            .checks(scenario.checks().withLeaks(false))
-                            .unvalidated(),
+                    scenario,
                     seed,
                     unmeasured,
                     progress,
