@@ -55,7 +55,8 @@ final class EffectsReport {
                 unranked + "the model predicts poorly, with R² below " + ParameterEffects.MIN_R_SQUARED
                         + "; try more --samples, longer runs or narrower ranges";
             case CONSTANT -> unranked + "all " + sample.measured() + " sampled settings have the same " + goal.name();
-            case NEARLY_CONSTANT -> unranked + goal.name() + " barely varies: all settings tried are within 1 %";
+            case NEARLY_CONSTANT ->
+                unranked + goal.name() + " barely varies: with the same seeds, settings differ by at most 1 %";
             case MOSTLY_MISSING -> unranked + "most sampled settings have no result; try narrower ranges";
             case TOO_FEW_RUNS ->
                 unranked + "testing a model takes " + sample.required() + " sampled settings with a result, not "

@@ -34,6 +34,7 @@ final class EffectAnalysis {
     private final ParameterEffects.Sample summary;
     private final List<Observation> sampled;
     private final List<Observation> searched;
+    private final boolean isNearlyConstant;
 
     EffectAnalysis(SearchSpace space, SpaceFillingSample sample, Map<Setting, Evaluation> search) {
         this.space = space;
@@ -46,6 +47,9 @@ final class EffectAnalysis {
         this.searched = IntStream.range(0, count)
                 .mapToObj(i -> others.get(i * others.size() / count))
                 .toList();
+        // seeds differ in their results, so only runs with the same seeds are compared
+        this.isNearlyConstant = Stream.concat(sample.batches().stream(), Stream.of(search))
+                .allMatch(group -> areNearlyEqual(observations(space, group)));
     }
 
     private static List<Observation> observations(SearchSpace space, Map<Setting, Evaluation> results) {
@@ -67,7 +71,7 @@ final class EffectAnalysis {
         Surrogate model = fit(sampled);
         Accuracy accuracy = accuracy(model, crossValidate());
         if (!(accuracy.rSquared() >= ParameterEffects.MIN_R_SQUARED)) {
-            return isNearlyConstant()
+            return isNearlyConstant
                     ? unranked(Outcome.NEARLY_CONSTANT)
                     : new ParameterEffects(Outcome.POOR_FIT, summary, accuracy, List.of(), List.of());
         }
@@ -99,11 +103,10 @@ final class EffectAnalysis {
         return sampled.stream().allMatch(one -> one.value == sampled.get(0).value) ? Outcome.CONSTANT : null;
     }
 
-    private boolean isNearlyConstant() {
-        DoubleSummaryStatistics values = Stream.concat(sampled.stream(), searched.stream())
-                .mapToDouble(one -> one.value)
-                .summaryStatistics();
-        return values.getMax() - values.getMin() <= NEGLIGIBLE_RANGE * Math.abs(values.getAverage());
+    private static boolean areNearlyEqual(List<Observation> group) {
+        DoubleSummaryStatistics values =
+                group.stream().mapToDouble(one -> one.value).summaryStatistics();
+        return group.isEmpty() || values.getMax() - values.getMin() <= NEGLIGIBLE_RANGE * Math.abs(values.getAverage());
     }
 
     private Surrogate fit(List<Observation> sample) {

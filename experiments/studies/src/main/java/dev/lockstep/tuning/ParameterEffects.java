@@ -47,7 +47,7 @@ public record ParameterEffects(
         ONE_PARAMETER,
         /** The search was interrupted or did not start. */
         NOT_FITTED,
-        /** The model predicts poorly, and all results are within 1 % of each other. */
+        /** The model predicts poorly, and results with the same seeds are within 1 % of each other. */
         NEARLY_CONSTANT
     }
 

@@ -30,6 +30,7 @@ final class SpaceFillingSample {
 
     private final SearchSpace space;
     private final Map<Setting, Evaluation> results = new LinkedHashMap<>();
+    private final List<Map<Setting, Evaluation>> batches = new ArrayList<>();
     private int invalid;
     private boolean isCutOff;
 
@@ -64,6 +65,7 @@ final class SpaceFillingSample {
             long seed = seeds.at(from / BATCH % seeds.count());
             Map<Setting, Evaluation> evaluated =
                     isOver.getAsBoolean() ? Map.of() : evaluator.evaluateEach(unknown, seed);
+            batches.add(evaluated);
             for (Setting setting : batch) {
                 Evaluation result = searched.getOrDefault(setting, evaluated.get(setting));
                 if (result == null) {
@@ -96,6 +98,11 @@ final class SpaceFillingSample {
     /** Returns the results in the order of the sample. */
     Map<Setting, Evaluation> results() {
         return results;
+    }
+
+    /** Returns the results that were not reused from the search, in groups that ran with the same seed. */
+    List<Map<Setting, Evaluation>> batches() {
+        return batches;
     }
 
     ParameterEffects.Sample summary() {

@@ -233,6 +233,20 @@ class EffectAnalysisTest {
     }
 
     @Test
+    void aGoalThatDependsOnlyOnTheSeedBarelyVaries() {
+        Evaluator bySeed = new Evaluator() {
+            @Override
+            public void validate(Setting setting) {}
+
+            @Override
+            public Evaluation evaluate(Setting setting, Seeds seeds) {
+                return evaluator(any -> 100.0 + 10 * seeds.at(0), 0).evaluate(setting, seeds);
+            }
+        };
+        assertUnranked(analyze(SPACE, bySeed, SIZE, SEEDS), Outcome.NEARLY_CONSTANT);
+    }
+
+    @Test
     void aConstantGoalRanksNothing() {
         assertUnranked(analyze(SPACE, evaluator(setting -> 0.1, 0), SIZE, SEEDS), Outcome.CONSTANT);
     }
