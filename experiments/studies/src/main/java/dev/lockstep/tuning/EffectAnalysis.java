@@ -8,6 +8,7 @@ import dev.lockstep.tuning.ParameterEffects.Outcome;
 import dev.lockstep.tuning.ParameterEffects.Prediction;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -27,11 +28,13 @@ final class EffectAnalysis {
     private static final int MAX_SEARCHED = 100;
 
     private static final double MIN_RESOLUTION = 0.02;
+    private static final double NEGLIGIBLE_RANGE = 0.01;
 
     private final SearchSpace space;
     private final ParameterEffects.Sample summary;
     private final List<Observation> sampled;
     private final List<Observation> searched;
+    private final boolean isNearlyConstant;
 
     EffectAnalysis(SearchSpace space, SpaceFillingSample sample, Map<Setting, Evaluation> search) {
         this.space = space;
@@ -44,6 +47,9 @@ final class EffectAnalysis {
         this.searched = IntStream.range(0, count)
                 .mapToObj(i -> others.get(i * others.size() / count))
                 .toList();
+        // seeds differ in their results, so only runs with the same seeds are compared
+        this.isNearlyConstant = Stream.concat(sample.batches().stream(), Stream.of(search))
+                .allMatch(group -> areNearlyEqual(observations(space, group)));
     }
 
     private static List<Observation> observations(SearchSpace space, Map<Setting, Evaluation> results) {
@@ -65,7 +71,9 @@ final class EffectAnalysis {
         Surrogate model = fit(sampled);
         Accuracy accuracy = accuracy(model, crossValidate());
         if (!(accuracy.rSquared() >= ParameterEffects.MIN_R_SQUARED)) {
-            return new ParameterEffects(Outcome.POOR_FIT, summary, accuracy, List.of(), List.of());
+            return isNearlyConstant
+                    ? unranked(Outcome.NEARLY_CONSTANT)
+                    : new ParameterEffects(Outcome.POOR_FIT, summary, accuracy, List.of(), List.of());
         }
         VarianceDecomposition variance = new VarianceDecomposition(space, model.process());
         return new ParameterEffects(
@@ -93,6 +101,12 @@ final class EffectAnalysis {
             return Outcome.TOO_FEW_RUNS;
         }
         return sampled.stream().allMatch(one -> one.value == sampled.get(0).value) ? Outcome.CONSTANT : null;
+    }
+
+    private static boolean areNearlyEqual(List<Observation> group) {
+        DoubleSummaryStatistics values =
+                group.stream().mapToDouble(one -> one.value).summaryStatistics();
+        return group.isEmpty() || values.getMax() - values.getMin() <= NEGLIGIBLE_RANGE * Math.abs(values.getAverage());
     }
 
     private Surrogate fit(List<Observation> sample) {

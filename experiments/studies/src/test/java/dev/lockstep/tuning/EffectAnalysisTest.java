@@ -226,6 +226,27 @@ class EffectAnalysisTest {
     }
 
     @Test
+    void aGoalThatBarelyVariesIsNotBlamedOnTheModel() {
+        Evaluator flat = evaluator(
+                setting -> 100 + 0.1 * new Random(Mix.mix(1, setting.text().hashCode())).nextDouble(), 0);
+        assertUnranked(analyze(SPACE, flat, SIZE, SEEDS), Outcome.NEARLY_CONSTANT);
+    }
+
+    @Test
+    void aGoalThatDependsOnlyOnTheSeedBarelyVaries() {
+        Evaluator bySeed = new Evaluator() {
+            @Override
+            public void validate(Setting setting) {}
+
+            @Override
+            public Evaluation evaluate(Setting setting, Seeds seeds) {
+                return evaluator(any -> 100.0 + 10 * seeds.at(0), 0).evaluate(setting, seeds);
+            }
+        };
+        assertUnranked(analyze(SPACE, bySeed, SIZE, SEEDS), Outcome.NEARLY_CONSTANT);
+    }
+
+    @Test
     void aConstantGoalRanksNothing() {
         assertUnranked(analyze(SPACE, evaluator(setting -> 0.1, 0), SIZE, SEEDS), Outcome.CONSTANT);
     }
