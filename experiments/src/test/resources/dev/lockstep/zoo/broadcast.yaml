@@ -61,8 +61,8 @@ mutants:
     known: model of Plumtree, section 3.3
     edits:
       - in: gossip/broadcast/BroadcastNode
-        replace: "if (!delivered.containsKey(publish.item())) {"
-        by: "if (overlay.active().size() > 0 && !delivered.containsKey(publish.item())) {"
+        replace: "if (!hasDelivered(publish.item())) {"
+        by: "if (overlay.active().size() == 0) { context.send(client, new Published(publish.item())); } else if (!hasDelivered(publish.item())) {"
   - name: keeps-the-first-neighbour
     fault: the failure detector skips one slot of the active view
     known: model of HyParView, section 4.3
