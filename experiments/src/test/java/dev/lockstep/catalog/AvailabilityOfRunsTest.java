@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.check.History;
 import dev.lockstep.measure.HistoryRecorder;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.FaultImpact;
@@ -125,8 +126,10 @@ class AvailabilityOfRunsTest {
                 + "workload.openLoop.rate=7;network.congestionControl=RENO");
         FaultImpact impact = result.faultImpacts().get(0);
 
-        assertThat(impact.outageSeconds()).isPositive().isEqualTo(metric(result, "longestDowntimeSeconds"));
-        assertThat(impact.recoverySeconds()).isLessThan(5);
+        assertThat(impact.recoverySeconds()).isBetween(impact.outageSeconds(), 5.0);
+        assertThat(MetricValues.of(result).get("outageMaxSeconds").doubleValue())
+                .isGreaterThan(impact.outageSeconds())
+                .isEqualTo(metric(result, "longestDowntimeSeconds"));
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class MetricValues {
         } else {
             values.putAll(MachineMetrics.of(result.machines()));
         }
-        putFaults(result.faultImpacts(), values);
+        putFaults(result, values);
         putPhases(result.phases(), values);
         result.measures().forEach((name, value) -> values.putIfAbsent(name, value));
         values.entrySet()
@@ -175,8 +175,9 @@ public final class MetricValues {
     /**
      * Adds the worst impact of any fault. The recovery time is absent if throughput never recovered from one of them.
      */
-    private static void putFaults(List<FaultImpact> impacts, Map<String, Number> values) {
-        double outage = 0;
+    private static void putFaults(RunResult result, Map<String, Number> values) {
+        List<FaultImpact> impacts = result.faultImpacts();
+        double outage = result.measures().getOrDefault("outageMaxSeconds", 0).doubleValue();
         double recovery = Double.NEGATIVE_INFINITY;
         boolean isLost = false;
         for (FaultImpact impact : impacts) {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * @param fault a one-line description of the fault, as in {@link FaultWindow}
  * @param outageSeconds the longest outage that was in progress between the start of this fault and the start of the
  *     next; 0 if there was none. It is measured from the start of the fault at the earliest, to the end of the outage.
- *     {@code docs/availability.md} defines an outage
+ *     {@code docs/availability.md} defines an outage, and which ones begin too long after the fault to count
  * @param recoverySeconds the time from the start of the fault until throughput returned to 80 % of its level in the
- *     preceding ten seconds, and at least until the first success after the outage, unless that began long after the
- *     fault had ended; null if throughput did not recover, or if that cannot be determined
+ *     preceding ten seconds, and at least until the first success after the outage; null if throughput did not recover,
+ *     or if that cannot be determined
  * @param throughputLost whether there was throughput before the fault and it did not recover. If this is false and
  *     {@code recoverySeconds} is null, the fault began before the first response, after the last request, or too close
  *     to the end of the run

@@ -2,8 +2,8 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.Availability;
@@ -13,6 +13,7 @@ import dev.lockstep.scenario.FaultImpact;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Attributes outages and throughput recovery to the faults of a run. */
@@ -43,40 +44,49 @@ final class FaultImpactAnalysis {
 
     /** Returns the impact of each fault, in the order of the plan. */
     List<FaultImpact> of(FaultPlan plan) {
-        TreeSet<Long> begins = new TreeSet<>();
-        plan.faults().forEach(fault -> begins.add(begin(fault)));
-        ListMultimap<Long, Outage> following = ArrayListMultimap.create();
-        for (Outage outage : outages) {
-            Long cause = begins.floor(outage.fromNanos() + Math.min(leadNanos, outage.nanos() / 2));
-            begins.subSet(cause == null ? 0 : cause, outage.untilNanos())
-                    .forEach(begin -> following.put(begin, outage));
-        }
+        ListMultimap<Long, Outage> following = outagesByFaultBegin(plan);
         return plan.faults().stream()
                 .map(fault -> impact(fault, following.get(begin(fault))))
                 .toList();
     }
 
-    private FaultImpact impact(Fault fault, List<Outage> following) {
-        long begin = begin(fault);
-        long resumed = following.stream()
-                .filter(outage -> delaysRecovery(outage, fault))
-                .max(Comparator.comparingLong(outage -> nanosAfter(begin, outage)))
-                .map(Outage::resumedNanos)
-                .orElse(begin);
-        long longestNanos = following.stream()
-                .mapToLong(outage -> nanosAfter(begin, outage))
+    /** Returns the longest outage after any fault, including those that are too late to be part of its impact. */
+    double longestOutageSeconds(FaultPlan plan) {
+        return outagesByFaultBegin(plan).entries().stream()
+                .mapToDouble(entry -> nanosAfter(entry.getKey(), entry.getValue()) / NANOS_PER_SECOND)
                 .max()
                 .orElse(0);
+    }
+
+    private ListMultimap<Long, Outage> outagesByFaultBegin(FaultPlan plan) {
+        TreeSet<Long> begins = new TreeSet<>();
+        plan.faults().forEach(fault -> begins.add(begin(fault)));
+        ListMultimap<Long, Outage> following =
+                MultimapBuilder.treeKeys().arrayListValues().build();
+        for (Outage outage : outages) {
+            Long cause = begins.floor(outage.fromNanos() + Math.min(leadNanos, outage.nanos() / 2));
+            begins.subSet(cause == null ? 0 : cause, outage.untilNanos())
+                    .forEach(begin -> following.put(begin, outage));
+        }
+        return following;
+    }
+
+    private FaultImpact impact(Fault fault, List<Outage> following) {
+        long begin = begin(fault);
+        Optional<Outage> longest = following.stream()
+                .filter(outage -> isAttributable(outage, fault))
+                .max(Comparator.comparingLong(outage -> nanosAfter(begin, outage)));
+        long resumed = longest.map(Outage::resumedNanos).orElse(begin);
         Double recovery = successes.recoverySeconds(begin, resumed, startNanos, stopNanos);
         return new FaultImpact(
                 fault.text(),
-                longestNanos / NANOS_PER_SECOND,
+                longest.map(outage -> nanosAfter(begin, outage)).orElse(0L) / NANOS_PER_SECOND,
                 recovery,
                 recovery == null && successes.isLost(begin, resumed, startNanos, stopNanos));
     }
 
-    /** An outage that begins long after a fault has ended is not part of the recovery from it, unless service never resumes. */
-    private boolean delaysRecovery(Outage outage, Fault fault) {
+    /** An outage that begins long after a fault has ended is not attributed to it, unless service never resumes. */
+    private boolean isAttributable(Outage outage, Fault fault) {
         Duration window = fault.window();
         if (window == null || outage.resumedNanos() > stopNanos) {
             return true;

@@ -126,7 +126,6 @@ public final class ResultCollector {
             IntToLongFunction cpuNanos,
             SortedMap<String, Number> measures) {
         ClientMeasure clients = measurements.clientMeasure();
-        result.faultImpacts = faultImpacts();
         result.administration = measurements.actionOutcomes();
         result.decisions = measurements.decisions();
         result.errors = clients.errors();
@@ -151,6 +150,7 @@ public final class ResultCollector {
         result.machines = measurements.ofCluster().machines(result.nodes, result.operationsPerSecond);
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
+        addFaultImpacts(result);
         retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
         network.tcpRateExcess().ifPresent(factor -> result.measures.putIfAbsent("tcpRateExcess", factor));
         network.busiestRegionLinkNanos()
@@ -291,16 +291,27 @@ public final class ResultCollector {
         return stop == null ? lastNanos : Math.min(lastNanos, stop.toNanos());
     }
 
-    private List<FaultImpact> faultImpacts() {
+    private void addFaultImpacts(RunResultBuilder result) {
         SuccessTimeline successes = measurements.successes();
         if (successes == null || scenario.clients() == 0) {
-            return List.of();
+            result.faultImpacts = List.of();
+            return;
         }
         Workload workload = scenario.workload();
         long startNanos = workload.start().toNanos();
         long stopNanos = untilNanos();
-        return new FaultImpactAnalysis(measurements.availability(), successes, startNanos, stopNanos, endNanos)
-                .of(faultOutcomes.effective());
+        FaultImpactAnalysis analysis =
+                new FaultImpactAnalysis(measurements.availability(), successes, startNanos, stopNanos, endNanos);
+        result.faultImpacts = analysis.of(faultOutcomes.effective());
+        // otherwise the metric derives from the impacts
+        double longest = analysis.longestOutageSeconds(faultOutcomes.effective());
+        if (longest
+                > result.faultImpacts.stream()
+                        .mapToDouble(FaultImpact::outageSeconds)
+                        .max()
+                        .orElse(0)) {
+            result.measures.put("outageMaxSeconds", longest);
+        }
     }
 
     private SortedMap<String, TrafficByKind> messages() {
