@@ -104,6 +104,15 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
         return ofSeries(flat).map(HeapGrowth::margin);
     }
 
+    /**
+     * Returns whether the slope would be a leak in a measurement of this length if it were steady. A buffer that doubles
+     * grows in steps, so its error can exceed its slope.
+     */
+    @Internal
+    public boolean isSuspect(double seconds) {
+        return mebibytesPerMinute > smallestLeakIn(seconds).orElse(Double.POSITIVE_INFINITY);
+    }
+
     /** Returns the slope of the memory that {@link #of} excludes, in MiB per minute; NaN without probes. */
     @Internal
     public static double ofRetained(RealResult result) {

@@ -40,6 +40,12 @@ class HeapGrowthTest {
     }
 
     @Test
+    void growthWithinALargeErrorIsSuspect() {
+        assertThat(new HeapGrowth(48, 74, 7).isSuspect(45)).isTrue();
+        assertThat(new HeapGrowth(1, 7, 7).isSuspect(45)).isFalse();
+    }
+
+    @Test
     void aCacheThatFillsIsNoLeak() {
         assertThat(HeapGrowth.of(samples(120, minutes -> 200 * Math.min(minutes, 1)), 0)
                         .orElseThrow()

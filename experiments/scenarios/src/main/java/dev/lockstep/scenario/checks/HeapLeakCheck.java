@@ -44,6 +44,9 @@ public final class HeapLeakCheck implements Invariant {
         } else if (growth.isEmpty()) {
             doubt = "every heap must be probed for at least " + HeapGrowth.MIN_SECONDS
                     + "s after the warm-up, without --no-leak-check";
+        } else if (heaps(measured)
+                .anyMatch(heap -> heap.isSuspect((double) scenario.duration().toSeconds()))) {
+            doubt = "the live heap grows, but not steadily; a longer run or virtual time shows whether it is bounded";
         } else {
             examined = new Examined(examined.count(), examined.unit(), caveat(measured));
         }
