@@ -54,7 +54,9 @@ public enum RuntimeFeature {
     /** The final reads of a whole server also run under faults, and for as long as they make progress. */
     COMPLETE_FINAL_READS(5),
     /** Nodes of {@code rumor} and {@code broadcast} forget old items, and ignore those that are older still. */
-    BOUNDED_DEDUPLICATION(5);
+    BOUNDED_DEDUPLICATION(5),
+    /** A guest's JDK hides the machine and its own substitutes, and varies what the JDK leaves unspecified. */
+    COMPLETE_JDK(5);
 
     private final int firstRevision;
 

@@ -1,6 +1,7 @@
 package dev.lockstep.threads;
 
 import dev.lockstep.threads.loader.GuestClasses;
+import dev.lockstep.threads.loader.LoadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param jars the jars and directories that precede the user's code; if empty, the guest sees all that
  *     {@code hostLoader} sees
  */
-record GuestClassPath(ClassLoader hostLoader, List<Class<?>> userClasses, List<Jar> jars) {
+record GuestClassPath(ClassLoader hostLoader, List<Class<?>> userClasses, List<Jar> jars, LoadSettings settings) {
 
     /** A jar or directory. The size and time distinguish a rebuilt jar from its predecessor. */
     record Jar(Path path, long bytes, FileTime modified) {
@@ -49,15 +50,19 @@ record GuestClassPath(ClassLoader hostLoader, List<Class<?>> userClasses, List<J
         ClassLoader loader = userClasses.isEmpty()
                 ? Objects.requireNonNullElse(Thread.currentThread().getContextClassLoader(), main.getClassLoader())
                 : userClasses.get(0).getClassLoader();
-        return new GuestClassPath(loader, userClasses, List.of());
+        return new GuestClassPath(loader, userClasses, List.of(), LoadSettings.LATEST);
     }
 
     GuestClassPath withJars(List<Path> paths) {
         return new GuestClassPath(
-                hostLoader, userClasses, paths.stream().map(Jar::of).toList());
+                hostLoader, userClasses, paths.stream().map(Jar::of).toList(), settings);
+    }
+
+    GuestClassPath inRun(int revision) {
+        return new GuestClassPath(hostLoader, userClasses, jars, settings.inRun(revision));
     }
 
     GuestClasses newClasses() {
-        return GuestClasses.ofJars(jars.stream().map(Jar::path).toList(), hostLoader, userClasses);
+        return GuestClasses.ofJars(jars.stream().map(Jar::path).toList(), hostLoader, userClasses, settings);
     }
 }

@@ -5,12 +5,15 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import dev.lockstep.node.Internal;
 import dev.lockstep.threads.loader.GuestClasses;
+import dev.lockstep.threads.loader.LoadSettings;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A pool of guest runtimes for one class path. Each worker thread gets its own runtime, so that runs proceed in
@@ -20,10 +23,8 @@ import java.util.List;
 @Internal
 public final class RuntimePool {
     /** The values are soft because a pool strongly references its key. */
-    private static final LoadingCache<ClassLoader, RuntimePool> POOLS = CacheBuilder.newBuilder()
-            .weakKeys()
-            .softValues()
-            .build(CacheLoader.from(source -> new RuntimePool(new GuestClasses(source))));
+    private static final LoadingCache<ClassLoader, Map<LoadSettings, RuntimePool>> POOLS =
+            CacheBuilder.newBuilder().weakKeys().softValues().build(CacheLoader.from(() -> new ConcurrentHashMap<>()));
 
     /** The pools of guests with their own jars. A sweep may name any number of releases, so only recent ones are cached. */
     private static final LoadingCache<GuestClassPath, RuntimePool> POOLS_OF_JARS = CacheBuilder.newBuilder()
@@ -54,7 +55,12 @@ public final class RuntimePool {
     }
 
     static RuntimePool of(GuestClassPath path) {
-        return path.jars().isEmpty() ? POOLS.getUnchecked(path.hostLoader()) : POOLS_OF_JARS.getUnchecked(path);
+        if (!path.jars().isEmpty()) {
+            return POOLS_OF_JARS.getUnchecked(path);
+        }
+        return POOLS.getUnchecked(path.hostLoader())
+                .computeIfAbsent(
+                        path.settings(), settings -> new RuntimePool(new GuestClasses(path.hostLoader(), settings)));
     }
 
     boolean hasClass(String binaryName) {

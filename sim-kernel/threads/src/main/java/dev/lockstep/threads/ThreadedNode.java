@@ -120,7 +120,8 @@ final class ThreadedNode implements NodeWrapper {
         private long undeliveredNanos = Incarnation.NEVER;
 
         Process(GuestProgram program, NodeContext context) {
-            RuntimePool.Lease lease = RuntimePool.acquire(program.classPath());
+            RuntimePool.Lease lease = RuntimePool.acquire(
+                    program.classPath().inRun(context.hostServices().runtimeRevision()));
             port = new NodePort(context, program, Wakeup.WRITEBACK);
             incarnation = new Incarnation(
                     lease.runtime,

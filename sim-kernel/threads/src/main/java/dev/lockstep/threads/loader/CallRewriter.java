@@ -48,8 +48,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** Redirects the calls in one class to their substitutes, and rejects calls that cannot be simulated. */
 final class CallRewriter {
-    private static final Substitutions SUBSTITUTIONS = Substitutions.INSTANCE;
-
     private final ClassNode type;
     private final ClassPath path;
 
@@ -66,7 +64,7 @@ final class CallRewriter {
             } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
                 replacement = replacementOf(dynamic);
             } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == NEW) {
-                creation.desc = SUBSTITUTIONS.subclassFor(creation.desc);
+                creation.desc = path.substitutions().subclassFor(creation.desc);
             } else if (instruction instanceof FieldInsnNode field
                     && field.owner.equals("java/lang/System")
                     && !field.name.equals("in")) {
@@ -128,7 +126,7 @@ final class CallRewriter {
     }
 
     private @Nullable InsnList construction(MethodInsnNode call) {
-        String subclass = SUBSTITUTIONS.subclassFor(call.owner);
+        String subclass = path.substitutions().subclassFor(call.owner);
         // a copy that extends its original calls the real constructor
         return subclass.equals(call.owner) || subclass.equals(type.name)
                 ? null
@@ -141,11 +139,13 @@ final class CallRewriter {
         if (isSuperCall && call.name.equals("hashCode") && call.desc.equals("()I")) {
             return superHashCode(call);
         }
-        Substitutions.Redirect redirect = SUBSTITUTIONS.redirectFor(
-                call.name,
-                call.desc,
-                isStatic,
-                owner -> call.owner.equals(owner) || (path.isSubtype(call.owner, owner) && inherits(call, owner)));
+        Substitutions.Redirect redirect = path.substitutions()
+                .redirectFor(
+                        call.name,
+                        call.desc,
+                        isStatic,
+                        owner -> call.owner.equals(owner)
+                                || (path.isSubtype(call.owner, owner) && inherits(call, owner)));
         if (redirect == null || (isSuperCall && redirect.delegates())) {
             return null;
         }

@@ -31,11 +31,23 @@ final class ClassPath {
     private static final int RELEASE_TO_MAJOR_VERSION = 44;
 
     private final ClassLoader source;
+    private final LoadSettings settings;
+    private final Substitutions substitutions;
     private final Map<String, Optional<ClassNode>> outlines = new ConcurrentHashMap<>();
     private final Map<String, Optional<Class<?>>> hostClasses = new ConcurrentHashMap<>();
 
-    ClassPath(ClassLoader source) {
+    ClassPath(ClassLoader source, LoadSettings settings) {
         this.source = source;
+        this.settings = settings;
+        substitutions = Substitutions.of(settings);
+    }
+
+    LoadSettings settings() {
+        return settings;
+    }
+
+    Substitutions substitutions() {
+        return substitutions;
     }
 
     /** Returns the JDK or Lockstep class of this name that guests share with the host, or null if there is none. */
@@ -198,7 +210,7 @@ final class ClassPath {
             ClassNode type = new ClassNode();
             boolean inHashTable = ClassNames.isCopy(name) && ClassNames.isPartOfHashTable(original);
             readerOf(original, in.readAllBytes())
-                    .accept(new ClassRemapper(type, Substitutions.INSTANCE.remapper(inHashTable)), flags);
+                    .accept(new ClassRemapper(type, substitutions.remapper(inHashTable)), flags);
             return type.name.equals(name) ? type : null;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the class " + original, e);

@@ -60,7 +60,7 @@ final class ClassRewriter {
             new JdkCopyPatcher(type).patch();
         }
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
-            type.superName = Substitutions.INSTANCE.subclassFor(type.superName);
+            type.superName = path.substitutions().subclassFor(type.superName);
         }
         MethodNode serialFields = path.hasOwnStatics(type.name) ? SerialFields.initializerOf(type) : null;
         CallRewriter calls = new CallRewriter(type, path);

@@ -24,14 +24,15 @@ public final class GuestClasses {
     private final AtomicInteger staticsIds = new AtomicInteger();
 
     /** Creates an instance that reads class files from the given loader's resources. */
-    public GuestClasses(ClassLoader source) {
+    public GuestClasses(ClassLoader source, LoadSettings settings) {
         this.source = source;
-        path = new ClassPath(source);
+        path = new ClassPath(source, settings);
     }
 
     /** Returns the classes of the given jars, followed by the user's code; see {@link JarsFirstLoader}. */
-    public static GuestClasses ofJars(List<Path> jars, ClassLoader userLoader, List<Class<?>> userClasses) {
-        return new GuestClasses(new JarsFirstLoader(jars, userLoader, userClasses));
+    public static GuestClasses ofJars(
+            List<Path> jars, ClassLoader userLoader, List<Class<?>> userClasses, LoadSettings settings) {
+        return new GuestClasses(new JarsFirstLoader(jars, userLoader, userClasses), settings);
     }
 
     /** Returns whether there is a class file for the given binary name. */

@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
+import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.security.SecurityCopies;
 import java.io.IOException;
@@ -48,6 +49,11 @@ public final class GuestLoader extends ClassLoader {
     /** Returns the runtime that executes these classes. */
     public GuestRuntime runtime() {
         return runtime;
+    }
+
+    /** Returns the class path of the calling guest thread. */
+    static ClassPath currentPath() {
+        return ((GuestLoader) Incarnation.current().loader()).classes.path();
     }
 
     GuestClasses classes() {

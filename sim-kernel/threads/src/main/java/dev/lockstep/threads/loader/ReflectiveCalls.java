@@ -76,7 +76,7 @@ public final class ReflectiveCalls {
     /** Returns the constructor that {@code new} would be redirected to. */
     public static Constructor<?> constructorFor(Constructor<?> constructor) throws ReflectiveOperationException {
         String name = Type.getInternalName(constructor.getDeclaringClass());
-        String subclass = Substitutions.INSTANCE.subclassFor(name);
+        String subclass = GuestLoader.currentPath().substitutions().subclassFor(name);
         if (subclass.equals(name)) {
             requireAllowed(constructor, "<init>", Type.getConstructorDescriptor(constructor));
             return constructor;
@@ -125,11 +125,13 @@ public final class ReflectiveCalls {
         String owner = Type.getInternalName(method.getDeclaringClass());
         return isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
                 ? null
-                : Substitutions.INSTANCE.redirectFor(
-                        method.getName(),
-                        Type.getMethodDescriptor(method),
-                        Modifier.isStatic(method.getModifiers()),
-                        owner::equals);
+                : GuestLoader.currentPath()
+                        .substitutions()
+                        .redirectFor(
+                                method.getName(),
+                                Type.getMethodDescriptor(method),
+                                Modifier.isStatic(method.getModifiers()),
+                                owner::equals);
     }
 
     private static void requireAllowed(Executable member, String name, String descriptor) {

@@ -34,8 +34,10 @@ public final class ReflectiveStatics {
     @Replaces(Class.class)
     public static Class<?> forName(String name, boolean initializes, @Nullable ClassLoader loader)
             throws ClassNotFoundException {
-        String substitute =
-                Substitutions.INSTANCE.typeFor(name.replace('.', '/')).replace('/', '.');
+        String substitute = GuestLoader.currentPath()
+                .substitutions()
+                .typeFor(name.replace('.', '/'))
+                .replace('/', '.');
         Class<?> type = Class.forName(
                 substitute,
                 initializes,

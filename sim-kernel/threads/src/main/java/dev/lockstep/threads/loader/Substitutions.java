@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
 import dev.lockstep.threads.net.Sockets;
@@ -13,16 +14,18 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.Remapper;
 
-/** The table of all JDK substitutions, built from the annotations on the substitutes. */
+/** The table of the JDK substitutions of one revision, built from the annotations on the substitutes. */
 final class Substitutions {
-    static final Substitutions INSTANCE = new Substitutions();
+    private static final Map<Integer, Substitutions> BY_REVISION = new ConcurrentHashMap<>();
 
+    private final int revision;
     private final Map<String, String> types = new HashMap<>();
     private final Map<String, String> subclasses = new HashMap<>();
     private final Map<String, List<Redirect>> redirects = new HashMap<>();
@@ -32,10 +35,10 @@ final class Substitutions {
      *
      * @param isTyped whether the parameter types must match, rather than only the parameter count
      */
-    record Redirect(String owner, Method target, boolean isTyped, boolean delegates) {
+    record Redirect(Substitutions table, String owner, Method target, boolean isTyped, boolean delegates) {
         /** Returns the target's descriptor, remapped to guest types. */
         String descriptor() {
-            return INSTANCE.remapper(false).mapMethodDesc(Type.getMethodDescriptor(target));
+            return table.remapper(false).mapMethodDesc(Type.getMethodDescriptor(target));
         }
 
         boolean accepts(boolean isStatic, Type[] arguments) {
@@ -55,11 +58,16 @@ final class Substitutions {
                     return false;
                 }
             }
-            return isStatic || parameters[0].getInternalName().equals(INSTANCE.typeFor(owner));
+            return isStatic || parameters[0].getInternalName().equals(table.typeFor(owner));
         }
     }
 
-    private Substitutions() {
+    static Substitutions of(LoadSettings settings) {
+        return BY_REVISION.computeIfAbsent(settings.revision(), Substitutions::new);
+    }
+
+    private Substitutions(int revision) {
+        this.revision = revision;
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);
@@ -123,7 +131,7 @@ final class Substitutions {
     private void read(Class<?> substitute) {
         String name = Type.getInternalName(substitute);
         Replaces replaces = substitute.getDeclaredAnnotation(Replaces.class);
-        if (replaces != null) {
+        if (replaces != null && applies(replaces.since())) {
             String other = (replaces.value().isAssignableFrom(substitute) ? subclasses : types)
                     .put(Type.getInternalName(replaces.value()), name);
             if (other != null) {
@@ -133,10 +141,10 @@ final class Substitutions {
         internalOwners(substitute).forEach(owner -> types.put(owner, name));
         for (Method method : substitute.getDeclaredMethods()) {
             Replaces original = method.getAnnotation(Replaces.class);
-            if (original != null) {
-                add(new Redirect(Type.getInternalName(original.value()), method, true, original.delegates()));
+            if (original != null && applies(original.since())) {
+                add(new Redirect(this, Type.getInternalName(original.value()), method, true, original.delegates()));
             }
-            internalOwners(method).forEach(owner -> add(new Redirect(owner, method, false, false)));
+            internalOwners(method).forEach(owner -> add(new Redirect(this, owner, method, false, false)));
         }
         Arrays.stream(substitute.getDeclaredClasses()).forEach(this::read);
     }
@@ -147,8 +155,12 @@ final class Substitutions {
                 .add(redirect);
     }
 
-    private static List<String> internalOwners(AnnotatedElement element) {
+    private boolean applies(RuntimeFeature[] needed) {
+        return Arrays.stream(needed).allMatch(feature -> feature.isIn(revision));
+    }
+
+    private List<String> internalOwners(AnnotatedElement element) {
         ReplacesInternal annotation = element.getDeclaredAnnotation(ReplacesInternal.class);
-        return annotation == null ? List.of() : List.of(annotation.value());
+        return annotation == null || !applies(annotation.since()) ? List.of() : List.of(annotation.value());
     }
 }
