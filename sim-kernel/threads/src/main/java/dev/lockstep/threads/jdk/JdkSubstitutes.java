@@ -1,12 +1,15 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.threads.jdk.rewritten.GuestCollections;
+import dev.lockstep.threads.jdk.rewritten.ThreadBuilders;
 import dev.lockstep.threads.scheduler.DirectBuffers;
 import dev.lockstep.threads.scheduler.GuestLockSupport;
+import dev.lockstep.threads.scheduler.GuestScopedValue;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.GuestThreadGroup;
 import dev.lockstep.threads.scheduler.GuestThreadLocal;
 import dev.lockstep.threads.scheduler.NativeCode;
+import dev.lockstep.threads.scheduler.VirtualThreads;
 import java.util.List;
 
 /** Lists the classes with substitution annotations, except the file and reflection substitutes. */
@@ -16,7 +19,10 @@ public final class JdkSubstitutes {
             GuestThread.class,
             GuestThreadGroup.class,
             GuestThreadLocal.class,
+            GuestScopedValue.class,
             GuestLockSupport.class,
+            VirtualThreads.class,
+            ThreadBuilders.class,
             Waiting.class,
             Clocks.class,
             Randomness.class,

@@ -13,6 +13,7 @@ import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CongestionWindow;
 import dev.lockstep.threads.net.Segment.Flow;
 import dev.lockstep.threads.net.Segment.Kind;
+import dev.lockstep.threads.scheduler.Poll;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -128,7 +129,7 @@ final class Connection extends Endpoint {
             if (!isInputShut && !in.hasEnded()) {
                 throw new SocketException(error);
             }
-            tcp.scheduler.poll();
+            tcp.scheduler.poll(Poll.END_OF_STREAM);
             return -1;
         }
         int count = tcp.portionOf(Math.min(in.available(), target.remaining()));

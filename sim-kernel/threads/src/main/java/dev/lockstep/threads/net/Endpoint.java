@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.threads.scheduler.Poll;
 import dev.lockstep.threads.scheduler.Scheduler;
 import dev.lockstep.threads.scheduler.WaitQueue;
 import java.io.IOException;
@@ -112,7 +113,7 @@ abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint {
      * Waits until an operation is ready.
      *
      * @param timeoutMillis 0 for no timeout
-     * @param channel the channel, which an interrupt closes; null for a plain socket, which ignores interrupts
+     * @param channel the channel, which an interrupt closes; null for a plain socket, which only a virtual thread's interrupt closes
      */
     final void await(int operation, int timeoutMillis, @Nullable SelectableChannel channel) throws IOException {
         Scheduler scheduler = tcp.scheduler;
@@ -121,6 +122,12 @@ abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint {
             if (channel != null && scheduler.running().isInterrupted()) {
                 channel.close();
                 throw new ClosedByInterruptException();
+            }
+            if (scheduler.running().isVirtual()
+                    && scheduler.running().isInterrupted()
+                    && (readyOps() & operation) == 0) {
+                close();
+                throw new SocketException("Closed by interrupt");
             }
             if (isClosed) {
                 throw channel == null ? new SocketException("Socket closed") : new AsynchronousCloseException();
@@ -140,7 +147,7 @@ abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint {
         if (channel.isBlocking()) {
             await(operation, 0, channel);
         } else if ((readyOps() & operation) == 0) {
-            tcp.scheduler.poll();
+            tcp.scheduler.poll(Poll.SOCKET);
             return false;
         }
         return true;

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.threads.scheduler.Poll;
 import dev.lockstep.threads.scheduler.Scheduler;
 import dev.lockstep.threads.scheduler.WaitQueue;
 import java.nio.channels.ClosedSelectorException;
@@ -137,7 +138,7 @@ final class GuestSelector extends AbstractSelector {
         keys.forEach(GuestSelectionKey::beginSelection);
         long deadlineNanos = timeoutMillis == NO_WAIT ? scheduler.nowNanos() : waiters.deadlineAfter(timeoutMillis);
         if (!mustWait(deadlineNanos)) {
-            scheduler.poll();
+            scheduler.poll(Poll.SOCKET);
             return;
         }
         do {

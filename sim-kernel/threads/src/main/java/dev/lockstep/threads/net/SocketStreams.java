@@ -1,6 +1,7 @@
 package dev.lockstep.threads.net;
 
 import dev.lockstep.threads.scheduler.Monitors;
+import dev.lockstep.threads.scheduler.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +42,7 @@ final class SocketStreams {
         public int available() throws IOException {
             connection.requireOpen();
             if (connection.available() == 0) {
-                connection.tcp.scheduler.poll();
+                connection.tcp.scheduler.poll(Poll.SOCKET);
             }
             return connection.available();
         }

@@ -2,11 +2,13 @@ package dev.lockstep.threads.scheduler;
 
 import com.google.common.math.LongMath;
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.substitution.Replaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -28,6 +30,9 @@ public class GuestThread implements Runnable {
 
     final List<Synchronizer> readLocks = new ArrayList<>();
     final GuestThreadLocal.Values locals = new GuestThreadLocal.Values();
+    final Spin spin = new Spin();
+
+    GuestScopedValue.@Nullable Carrier bindings;
 
     /** The call stack, managed by {@link Stacks}; null before the thread first runs and after it terminates. */
     @Nullable
@@ -71,8 +76,8 @@ public class GuestThread implements Runnable {
 
     StackTraceElement[] lastStack = {};
     long deadline;
-    long spunNanos;
     boolean hasStarted;
+    boolean isVirtual;
     boolean isBlocked;
     boolean isParked;
     boolean hasPermit;
@@ -231,8 +236,10 @@ public class GuestThread implements Runnable {
         Incarnation.current().scheduler.yieldNow();
     }
 
-    /** Does nothing: the enclosing loop already consumes the time slice. */
-    public static void onSpinWait() {}
+    /** Does not yield: the enclosing loop already consumes the time slice. */
+    public static void onSpinWait() {
+        Incarnation.current().scheduler.notePoll(Poll.MEMORY);
+    }
 
     public static boolean interrupted() {
         return currentThread().takeInterrupt();
@@ -255,7 +262,9 @@ public class GuestThread implements Runnable {
 
     public static Map<GuestThread, StackTraceElement[]> getAllStackTraces() {
         Map<GuestThread, StackTraceElement[]> stacks = new LinkedHashMap<>();
-        Incarnation.current().scheduler.threads().forEach(thread -> stacks.put(thread, thread.getStackTrace()));
+        Incarnation.current().scheduler.threads().stream()
+                .filter(thread -> !thread.isVirtual)
+                .forEach(thread -> stacks.put(thread, thread.getStackTrace()));
         return stacks;
     }
 
@@ -305,11 +314,22 @@ public class GuestThread implements Runnable {
         }
     }
 
+    public final boolean join(Duration duration) throws InterruptedException {
+        long nanos = TimeUnit.NANOSECONDS.convert(duration);
+        if (!hasStarted) {
+            throw new IllegalThreadStateException("Thread not started");
+        }
+        if (nanos > 0) {
+            join(TimeUnit.NANOSECONDS.toMillis(nanos), (int) (nanos % 1_000_000));
+        }
+        return hasTerminated;
+    }
+
     public Thread.State getState() {
         if (!isAlive()) {
             return hasStarted ? Thread.State.TERMINATED : Thread.State.NEW;
         }
-        if (!isBlocked || spunNanos > 0) {
+        if (!isBlocked || (spin.nanos > 0 && RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision()))) {
             return Thread.State.RUNNABLE;
         }
         if (awaited instanceof Awaited.Monitor) {
@@ -345,7 +365,7 @@ public class GuestThread implements Runnable {
     }
 
     public final boolean isVirtual() {
-        return false;
+        return isVirtual;
     }
 
     public final boolean isDaemon() {
@@ -353,6 +373,9 @@ public class GuestThread implements Runnable {
     }
 
     public final void setDaemon(boolean isDaemon) {
+        if (isVirtual && !isDaemon) {
+            throw new IllegalArgumentException("'false' not legal for virtual threads");
+        }
         this.isDaemon = isDaemon;
     }
 
@@ -361,7 +384,7 @@ public class GuestThread implements Runnable {
     }
 
     public final void setPriority(int priority) {
-        this.priority = priority;
+        this.priority = isVirtual ? NORM_PRIORITY : priority;
     }
 
     public final GuestThreadGroup getThreadGroup() {
@@ -396,6 +419,10 @@ public class GuestThread implements Runnable {
 
     @Override
     public String toString() {
+        if (isVirtual) {
+            return "VirtualThread[#" + id + (name.isEmpty() ? "" : "," + name) + "]/"
+                    + getState().name().toLowerCase(Locale.ROOT);
+        }
         return "Thread[" + name + "," + priority + "," + group.getName() + "]";
     }
 

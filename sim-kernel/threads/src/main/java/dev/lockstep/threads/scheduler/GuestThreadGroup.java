@@ -112,6 +112,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
 
     private List<GuestThread> threads(boolean recurses) {
         return Incarnation.current().scheduler.threads().stream()
+                .filter(thread -> !thread.isVirtual)
                 .filter(thread -> recurses ? parentOf(thread.getThreadGroup()) : thread.getThreadGroup() == this)
                 .toList();
     }

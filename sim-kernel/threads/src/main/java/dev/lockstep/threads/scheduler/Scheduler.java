@@ -28,12 +28,20 @@ public final class Scheduler {
     /** The cost of acquiring a lock, in loop iterations. */
     private static final int LOCK_FUEL = 50;
 
+    /** The cost of a poll once a thread has waited for input for a whole slice. Long busy waits would dominate a run otherwise. */
+    private static final int IDLE_POLL_FUEL = 10 * POLL_FUEL;
+
     private static final int MAX_THREADS = 5_000;
+
+    /** The limit if the latest thread is virtual, and needs no platform thread of the host. */
+    private static final int MAX_THREADS_ON_CONTINUATIONS = 50_000;
+
     private static final int MAX_SWITCHES_PER_INSTANT = 200_000;
 
     private final Incarnation incarnation;
     private final Choices choices;
     private final Incarnation.Settings settings;
+    private final boolean excusesPolling;
     private final Monitors monitors = new Monitors(this);
     private final List<GuestThread> ready = new ArrayList<>();
     private final NavigableSet<GuestThread> sleepers = new TreeSet<>(Scheduler::compareDeadlines);
@@ -50,6 +58,7 @@ public final class Scheduler {
     private long nowNanos;
     private long threadIds;
     private int switches;
+    private int virtualThreads;
     private boolean hasEnded;
     private boolean isOnBorrowedStack;
 
@@ -57,6 +66,7 @@ public final class Scheduler {
         this.incarnation = incarnation;
         this.choices = choices;
         this.settings = settings;
+        excusesPolling = RuntimeFeature.COMPLETE_JDK.isIn(settings.revision());
         races = settings.preemptOneIn() > 0 && RuntimeFeature.RACE_PREEMPTION.isIn(settings.revision())
                 ? new Races(this, choices, settings.preemptOneIn())
                 : null;
@@ -129,22 +139,38 @@ public final class Scheduler {
         }
     }
 
+    /** Like {@link #poll()}, for an operation that shows whether the thread is waiting for input. */
+    public void poll(Poll poll) {
+        notePoll(poll);
+        poll();
+    }
+
+    /** Records an operation that shows whether the thread is waiting for input. It is free unless the thread does nothing else. */
+    public void notePoll(Poll poll) {
+        if (excusesPolling) {
+            Spin spin = running().spin;
+            spin.record(poll);
+            if (spin.isPolling()) {
+                incarnation.runtime.fuel = Math.max(-1, incarnation.runtime.fuel - IDLE_POLL_FUEL);
+            }
+        }
+    }
+
     /**
-     * Suspends the running thread for one time slice. A thread that exceeds the spin limit without ever blocking fails
-     * its node.
+     * Suspends the running thread for one time slice. A thread that exceeds the spin limit without ever blocking or
+     * polling for input fails its node.
      */
     public void outOfFuel() {
         GuestThread thread = running();
         if (!isOnBorrowedStack) {
-            long spunNanos = thread.spunNanos + SLICE_NANOS;
-            if (spunNanos > settings.spinLimitNanos()) {
+            thread.spin.addSlice(SLICE_NANOS);
+            if (thread.spin.exceeds(settings.spinLimitNanos(), threads())) {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
                         + " ms of virtual time without waiting");
             }
             for (long end = after(SLICE_NANOS); nowNanos < end; ) {
-                awaitThreads(end);
+                suspendUntil(end);
             }
-            thread.spunNanos = spunNanos;
         }
         incarnation.runtime.fuel = FUEL;
     }
@@ -164,7 +190,7 @@ public final class Scheduler {
     }
 
     void yieldNow() {
-        poll();
+        poll(Poll.MEMORY);
         if (!ready.isEmpty()) {
             giveWay();
         }
@@ -184,6 +210,11 @@ public final class Scheduler {
 
     /** Suspends the running thread until the deadline, or until another thread of this incarnation wakes it. */
     void awaitThreads(long deadline) {
+        running().spin.end();
+        suspendUntil(deadline);
+    }
+
+    private void suspendUntil(long deadline) {
         if (isOnBorrowedStack) {
             throw incarnation.reject("waiting in the initializer of an enum");
         }
@@ -191,7 +222,6 @@ public final class Scheduler {
         GuestThread thread = running();
         thread.isBlocked = true;
         thread.deadline = deadline;
-        thread.spunNanos = 0;
         thread.racePoints = 0;
         thread.blockedNanos = nowNanos;
         if (deadline != Incarnation.NEVER) {
@@ -281,19 +311,24 @@ public final class Scheduler {
         if (isOnBorrowedStack) {
             throw incarnation.reject("starting a thread in the initializer of an enum");
         }
-        if (running != null && alive.size() >= MAX_THREADS) {
-            throw incarnation.reject("it has more than " + MAX_THREADS + " threads");
+        int limit = thread.isVirtual && incarnation.runtime.stacks instanceof ContinuationStacks
+                ? MAX_THREADS_ON_CONTINUATIONS
+                : MAX_THREADS;
+        if (running != null && alive.size() - (thread.isVirtual ? 0 : virtualThreads) >= limit) {
+            throw incarnation.reject("it has more than " + limit + " threads");
         }
         if (running != null && ++switches > MAX_SWITCHES_PER_INSTANT) {
             throw livelock("and others keep starting threads while no time passes");
         }
         thread.hasStarted = true;
+        virtualThreads += thread.isVirtual ? 1 : 0;
         alive.put(thread.id, thread);
         ready.add(thread);
     }
 
     void terminated(GuestThread thread) {
         alive.remove(thread.id);
+        virtualThreads -= thread.isVirtual ? 1 : 0;
         monitors.wakeWaiters(thread, true);
     }
 

@@ -1,0 +1,104 @@
+package org.example.guests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.threads.GuestProgram;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A thread that polls for input is told apart from one that spins. */
+class PollingTest {
+    static final class Polls extends Script {
+        private final String how;
+        private final AtomicBoolean hasInput = new AtomicBoolean();
+
+        Polls(String how) {
+            this.how = how;
+        }
+
+        @Override
+        void run() throws Exception {
+            ServerSocket listener = new ServerSocket(0);
+            SocketChannel channel = SocketChannel.open(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), listener.getLocalPort()));
+            channel.configureBlocking(false);
+            Socket peer = listener.accept();
+            Selector selector = Selector.open();
+            channel.register(selector, SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+            if (how.equals("each other")) {
+                fork("second", this::awaitFlag);
+            } else {
+                fork("peer", () -> {
+                    Thread.sleep(100);
+                    hasInput.set(true);
+                    peer.getOutputStream().write(1);
+                    peer.close();
+                });
+            }
+            ByteBuffer buffer = ByteBuffer.allocate(2);
+            switch (how) {
+                case "read" -> until(() -> channel.read(buffer) > 0);
+                case "select" -> until(() -> selector.select() >= 0 && channel.read(buffer) > 0);
+                case "closed stream" -> until(() -> selector.select() >= 0 && channel.read(buffer) > 1);
+                case "yield", "each other" -> awaitFlag();
+                case "hint" -> {
+                    while (!hasInput.get()) {
+                        Thread.onSpinWait();
+                    }
+                }
+                case "computing" -> until(() -> false);
+                default -> throw new IllegalArgumentException(how);
+            }
+            say("done");
+        }
+
+        private void awaitFlag() {
+            while (!hasInput.get()) {
+                Thread.yield();
+            }
+        }
+
+        private static void until(Callable<Boolean> condition) throws Exception {
+            while (!condition.call()) {
+                // busy wait
+            }
+        }
+    }
+
+    private static GuestProgram program(String how) {
+        return GuestProgram.of(Polls.class, how).withSpinLimit(Duration.ofMillis(10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read", "select", "yield", "hint"})
+    void pollingForInputMayExceedTheSpinLimit(String how) {
+        assertThat(Stage.run(1, program(how)).timed).singleElement().asString().matches("10[0-2]ms done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closed stream", "each other", "computing"})
+    void spinningWithoutPossibleInputIsALivelock(String how) {
+        assertThatThrownBy(() -> Stage.run(1, program(how)))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("spins for more than 10 ms");
+    }
+
+    @Test
+    void pollingIsALivelockInEarlierRevisions() {
+        assertThatThrownBy(() -> new Stage(1, program("read"), 1, 4).run()).hasMessageContaining("spins for more than");
+    }
+}
