@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the file descriptor of a socket refers to. The JDK's sockets and channels are views of it. */
-abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint {
+abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint, PipeEnd {
     final Tcp tcp;
     final SocketSettings options;
     final List<GuestSelectionKey> keys = new ArrayList<>(1);

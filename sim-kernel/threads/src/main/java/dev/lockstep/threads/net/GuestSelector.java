@@ -56,6 +56,12 @@ final class GuestSelector extends AbstractSelector {
         if (channel instanceof GuestDatagramChannel datagrams) {
             return datagrams.endpoint;
         }
+        if (channel instanceof GuestPipe.Source source) {
+            return source.end;
+        }
+        if (channel instanceof GuestPipe.Sink sink) {
+            return sink.end;
+        }
         throw new IllegalSelectorException();
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.IOException;
 import java.net.ProtocolFamily;
@@ -58,7 +59,10 @@ final class GuestSelectorProvider extends SelectorProvider {
 
     @Override
     public Pipe openPipe() {
-        throw Incarnation.current().reject("it opens a pipe (SelectorProvider.openPipe)");
+        if (!RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
+            throw Incarnation.current().reject("it opens a pipe (SelectorProvider.openPipe)");
+        }
+        return GuestPipe.open();
     }
 
     @Override

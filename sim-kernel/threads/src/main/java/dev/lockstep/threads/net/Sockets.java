@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.threads.net.guest.AsyncProvider;
 import dev.lockstep.threads.security.Tls;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -34,6 +35,8 @@ public final class Sockets {
             GuestDatagramSocket.class,
             GuestMulticastSocket.class,
             DatagramChannels.class,
+            GuestPipe.class,
+            AsyncProvider.class,
             LockedStreams.class,
             LockedReaders.class,
             LockedWriters.class);
