@@ -17,7 +17,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.security.auth.x500.X500Principal;
 
 /** Generates key stores, for which the JDK has no public API. */
-final class TestKeys {
+public final class TestKeys {
     static final String PASSWORD = "password";
 
     private static final int SEQUENCE = 0x30;
@@ -26,7 +26,7 @@ final class TestKeys {
     private TestKeys() {}
 
     /** Returns a store with a key for {@code node-0} and the authority that has signed it. Times are yyyyMMddHHmmss. */
-    static KeyStore store(String algorithm, String from, String until) throws Exception {
+    public static KeyStore store(String algorithm, String from, String until) throws Exception {
         KeyPair authority = pair("EC");
         KeyPair node = pair(algorithm);
         KeyStore store = KeyStore.getInstance("JKS");
@@ -37,14 +37,14 @@ final class TestKeys {
         return store;
     }
 
-    static byte[] bytes(KeyStore store) throws Exception {
+    public static byte[] bytes(KeyStore store) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         store.store(out, PASSWORD.toCharArray());
         return out.toByteArray();
     }
 
     /** Returns a context that trusts only the authority, so that the node's certificate has to be validated. */
-    static SSLContext context(byte[] bytes) throws Exception {
+    public static SSLContext context(byte[] bytes) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(new ByteArrayInputStream(bytes), PASSWORD.toCharArray());
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
