@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.sun.nio.sctp.SctpChannel;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
@@ -11,8 +12,6 @@ import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.channels.AsynchronousSocketChannel;
-import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.SynchronousQueue;
@@ -200,9 +199,9 @@ class FailuresTest {
 
         void misbehave() throws Exception {
             switch (how) {
-                case "socket" -> AsynchronousSocketChannel.open().close();
-                case "channel" -> ((Callable<?>) Pipe::open).call();
-                case "reflection" -> Pipe.class.getMethod("open").invoke(null);
+                case "socket" -> SctpChannel.open().close();
+                case "channel" -> ((Callable<?>) SctpChannel::open).call();
+                case "reflection" -> SctpChannel.class.getMethod("open").invoke(null);
                 case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "loader" -> new URLClassLoader(new URL[0]).close();
@@ -224,9 +223,9 @@ class FailuresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "socket, opens a socket that is not simulated (java.nio.channels.AsynchronousSocketChannel.open)",
-        "channel, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
-        "reflection, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
+        "socket, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
+        "channel, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
+        "reflection, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
         "threads, has more than 5000 threads",
         "loader, defines classes at run time",
         "process, starts a process",

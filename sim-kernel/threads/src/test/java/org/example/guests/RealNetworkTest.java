@@ -3,8 +3,6 @@ package org.example.guests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.spi.HttpServerProvider;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -17,12 +15,8 @@ import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.URL;
-import java.net.http.HttpClient;
-import java.nio.channels.AsynchronousServerSocketChannel;
-import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.spi.AsynchronousChannelProvider;
 import java.nio.channels.spi.SelectorProvider;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.server.RMISocketFactory;
@@ -93,15 +87,8 @@ class RealNetworkTest {
                     SelectorProvider.provider().openSocketChannel().socket();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX);
                 case "proxy" -> new Socket(new Proxy(Proxy.Type.SOCKS, address));
-                case "url" -> url.openConnection();
                 case "urlStream" -> url.openStream();
                 case "urlContent" -> url.getContent();
-                case "httpClient" -> HttpClient.newBuilder();
-                case "httpServer" -> HttpServer.create();
-                case "httpProvider" -> HttpServerProvider.provider();
-                case "async" -> AsynchronousSocketChannel.open();
-                case "asyncServer" -> AsynchronousServerSocketChannel.open();
-                case "asyncProvider" -> AsynchronousChannelProvider.provider();
                 case "rmi" -> LocateRegistry.getRegistry(host, address.getPort());
                 case "rmiFactory" -> RMISocketFactory.getDefaultSocketFactory().createSocket(host, address.getPort());
                 case "logging" -> new SocketHandler(host, address.getPort());
@@ -116,7 +103,18 @@ class RealNetworkTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"socket", "reference", "constructor", "class", "handle", "factory", "channel", "provider"})
+    @ValueSource(
+            strings = {
+                "socket",
+                "reference",
+                "constructor",
+                "class",
+                "handle",
+                "factory",
+                "channel",
+                "provider",
+                "urlStream"
+            })
     void aTcpSocketReachesOnlyTheNodesOwnLoopback(String how) {
         assertThat(connect(how).said).containsExactly("java.net.ConnectException: Connection refused");
     }
@@ -125,15 +123,7 @@ class RealNetworkTest {
     @CsvSource({
         "unix, the family UNIX",
         "proxy, through a proxy",
-        "url, URL.openConnection",
-        "urlStream, URL.openConnection",
         "urlContent, URL.getContent",
-        "httpClient, HttpClient.newBuilder",
-        "httpServer, HttpServer.create",
-        "httpProvider, HttpServerProvider.provider",
-        "async, AsynchronousSocketChannel.open",
-        "asyncServer, AsynchronousServerSocketChannel.open",
-        "asyncProvider, AsynchronousChannelProvider.provider",
         "rmi, LocateRegistry.getRegistry",
         "rmiFactory, RMISocketFactory.createSocket",
         "logging, SocketHandler"

@@ -3,6 +3,7 @@ package dev.lockstep.threads.jdk;
 import com.google.common.base.Suppliers;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.GuestFileInputStream;
+import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
@@ -53,6 +54,9 @@ public final class Urls {
 
     @Replaces(URL.class)
     public static URLConnection openConnection(URL url) throws IOException {
+        if (UrlConnections.canOpen(url)) {
+            return UrlConnections.open(url, null);
+        }
         String text = url.toString();
         if (!text.matches("(file|jar:file|jrt):/.*")) {
             throw Incarnation.current().reject("it opens a socket (java.net.URL.openConnection)");
@@ -70,7 +74,7 @@ public final class Urls {
 
     @Replaces(URL.class)
     public static URLConnection openConnection(URL url, Proxy proxy) throws IOException {
-        return openConnection(url);
+        return UrlConnections.canOpen(url) ? UrlConnections.open(url, proxy) : openConnection(url);
     }
 
     @Replaces(URL.class)

@@ -1,7 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.CallSites;
-import dev.lockstep.threads.security.SecurityCopies;
+import dev.lockstep.threads.substitution.JdkCopies;
 import java.util.regex.Pattern;
 
 /**
@@ -55,7 +55,7 @@ final class ClassNames {
     }
 
     static boolean isRenamed(String name) {
-        return (!name.startsWith("java/lang/") && RENAMED.matcher(name).matches()) || SecurityCopies.contain(name);
+        return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches();
     }
 
     static boolean isSubclassed(String name) {
@@ -67,7 +67,7 @@ final class ClassNames {
     }
 
     static boolean isStatefulCopy(String name) {
-        return STATEFUL.matcher(name).matches() || SecurityCopies.contain(originalOf(name));
+        return STATEFUL.matcher(name).matches() || JdkCopies.contain(originalOf(name));
     }
 
     static String staticsOf(String name) {

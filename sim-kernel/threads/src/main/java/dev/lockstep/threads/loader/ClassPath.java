@@ -6,6 +6,7 @@ import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 
+import dev.lockstep.threads.substitution.JdkCopies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -235,7 +236,7 @@ final class ClassPath {
 
     private @Nullable InputStream open(String name, String resource) throws IOException {
         if (ClassNames.isCopy(name)) {
-            return Object.class.getModule().getResourceAsStream(resource);
+            return JdkCopies.moduleOf(ClassNames.originalOf(name)).getResourceAsStream(resource);
         }
         return (name.startsWith("dev/lockstep/") ? ClassPath.class.getClassLoader() : source)
                 .getResourceAsStream(resource);

@@ -58,6 +58,7 @@ final class ClassRewriter {
                 method.name.equals("finalize") && method.desc.equals("()V") && (method.access & ACC_STATIC) == 0);
         if (ClassNames.isCopy(type.name)) {
             new JdkCopyPatcher(type).patch();
+            LibraryCopyPatcher.patch(type, path);
         }
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
             type.superName = path.substitutions().subclassFor(type.superName);

@@ -4,7 +4,7 @@ import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
-import dev.lockstep.threads.security.SecurityCopies;
+import dev.lockstep.threads.substitution.JdkCopies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,9 +28,10 @@ public final class GuestLoader extends ClassLoader {
         // regardless of JVM options, assertions are enabled in the library and disabled in the JDK copies
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
-        setPackageAssertionStatus(CallSites.COPY_PREFIX + "java", false);
-        setPackageAssertionStatus(CallSites.COPY_PREFIX + "sun", false);
-        JdkInternals.exportTo(getUnnamedModule(), SecurityCopies.INTERNAL_PACKAGES.toArray(String[]::new));
+        setPackageAssertionStatus(CallSites.COPY_PREFIX.replace(".", ""), false);
+        JdkInternals.exportTo(
+                getUnnamedModule(),
+                JdkCopies.internalPackages(classes.path().settings().revision()));
         JdkInternals.exportTo(
                 getUnnamedModule(),
                 "jdk.internal.misc",

@@ -2,9 +2,11 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.NodeFiles;
+import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
 import dev.lockstep.threads.net.Sockets;
 import dev.lockstep.threads.security.SecurityCopies;
+import dev.lockstep.threads.substitution.JdkCopies;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.lang.reflect.AnnotatedElement;
@@ -72,6 +74,7 @@ final class Substitutions {
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);
         SecurityCopies.SUBSTITUTES.forEach(this::read);
+        UrlConnections.SUBSTITUTES.forEach(this::read);
         read(ReflectiveStatics.class);
         read(ReflectiveCalls.class);
         read(EnumConstants.class);
@@ -79,7 +82,10 @@ final class Substitutions {
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */
     String typeFor(String name) {
-        if (!name.startsWith("java/") && !name.startsWith("jdk/") && !SecurityCopies.contain(name)) {
+        if (JdkCopies.contain(name, revision)) {
+            return ClassNames.COPY_PREFIX + name;
+        }
+        if (!name.startsWith("java/") && !name.startsWith("jdk/") && !name.startsWith("sun/")) {
             return name;
         }
         String substitute = types.get(name);

@@ -79,7 +79,9 @@ public final class CallSites {
     static String innermostMethod(StackTraceElement[] stack) {
         return Arrays.stream(ofGuest(stack))
                 .filter(frame -> !frame.getClassName().startsWith("java.")
-                        && !frame.getClassName().startsWith("sun.security."))
+                        && !frame.getClassName().startsWith("sun.security.")
+                        && !frame.getClassName().startsWith("sun.net.")
+                        && !frame.getClassName().startsWith("jdk.internal.net."))
                 .findFirst()
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
                 .orElse(UNKNOWN);

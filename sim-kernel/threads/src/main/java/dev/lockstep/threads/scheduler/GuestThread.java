@@ -305,6 +305,17 @@ public class GuestThread implements Runnable {
         }
     }
 
+    public final boolean join(Duration duration) throws InterruptedException {
+        long nanos = TimeUnit.NANOSECONDS.convert(duration);
+        if (!hasStarted) {
+            throw new IllegalThreadStateException("Thread not started");
+        }
+        if (nanos > 0) {
+            join(TimeUnit.NANOSECONDS.toMillis(nanos), (int) (nanos % 1_000_000));
+        }
+        return hasTerminated;
+    }
+
     public Thread.State getState() {
         if (!isAlive()) {
             return hasStarted ? Thread.State.TERMINATED : Thread.State.NEW;
