@@ -1,80 +1,52 @@
 package dev.lockstep.threads.loader;
 
+import com.google.common.io.Resources;
 import dev.lockstep.threads.files.NodeFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDK calls through which a guest would escape the simulation. This guards against accidents; it is not a sandbox.
+ * The JDK calls through which a guest would escape the simulation, as listed in {@code rejected-calls.txt}. This guards
+ * against accidents; it is not a sandbox.
  */
 final class RejectedCalls {
-    private static final List<Rule> RULES = List.of(
-            new Rule(
-                    "opens a socket that is not simulated",
-                    "java/net/(DatagramSocket|MulticastSocket|URLConnection|HttpURLConnection)\\.<init>",
-                    "java/net/(Inet[46]?Address\\.isReachable|URL\\.getContent)",
-                    "java/nio/channels/(Asynchronous\\w*SocketChannel|Pipe)\\.open",
-                    "java/nio/channels/(AsynchronousChannelGroup\\..*|spi/AsynchronousChannelProvider\\.(provider|open.*))",
-                    "(javax/rmi/ssl|java/rmi/server)/\\w*SocketFactory\\.create.*",
-                    "java/net/http/HttpClient\\..*",
-                    "com/sun/net/httpserver/(Https?Server|spi/HttpServerProvider)\\..*",
-                    "com/sun/net/httpserver/SimpleFileServer\\.createFileServer",
-                    "com/sun/nio/sctp/Sctp\\w*Channel\\.open",
-                    "java/rmi/(Naming|registry/LocateRegistry|server/UnicastRemoteObject)\\..*",
-                    "javax/naming/.*Initial\\w*Context\\..*",
-                    "java/sql/DriverManager\\..*",
-                    "javax/management/remote/(\\w+Factory|rmi/RMI\\w+)\\..*",
-                    "java/util/logging/SocketHandler\\.<init>",
-                    "java/lang/System\\.inheritedChannel"),
-            new Rule(
-                    "reads the machine's network interfaces",
-                    "java/net/NetworkInterface\\.(getBy.*|networkInterfaces|getNetworkInterfaces)"),
-            new Rule("loads native code", "java/lang/foreign/(Linker|SymbolLookup)\\..*"),
-            new Rule("starts a process", "java/lang/(Runtime\\.exec|ProcessBuilder\\.start.*)"),
-            new Rule(
-                    "defines classes at run time",
-                    "java/(lang/ClassLoader|security/SecureClassLoader|net/URLClassLoader)\\.(defineClass|newInstance)",
-                    "java/net/URLClassLoader\\.<init>",
-                    "java/lang/invoke/MethodHandles\\$Lookup\\.define.*"),
-            new Rule("uses the JDK's real threads", "java/util/Arrays\\.parallel.*", "java/lang/Process\\.onExit"),
-            new Rule(
-                    "needs real randomness",
-                    "java/util/random/RandomGenerator(Factory)?\\.(of|getDefault)",
-                    "java/security/SecureRandom\\.getInstance"),
-            new Rule(
-                    "changes the JVM for all nodes",
-                    "java/util/(Locale|TimeZone)\\.setDefault",
-                    "java/net/(Server)?Socket\\.setSocket(Impl)?Factory",
-                    "java/lang/System\\.(setSecurityManager|setIn)"));
+    private static final List<Rule> RULES = read();
+
+    private static final String FILE_REMEDY =
+            "open the file with java.nio.file.Files or a file stream, and pass the stream instead";
 
     /** The verdict on each JDK member so far. Reflective calls ask again every time. */
-    private static final Map<List<String>, Optional<String>> VERDICTS = new ConcurrentHashMap<>();
+    private static final Map<Call, Optional<String>> VERDICTS = new ConcurrentHashMap<>();
 
     private RejectedCalls() {}
 
     /**
-     * Returns why a JDK call cannot be simulated, or null if it is allowed. Not invoked for calls that have a
-     * substitute.
+     * Returns why a JDK call cannot be simulated and what the user can do, or null if it is allowed. Not invoked for
+     * calls that have a substitute.
      */
-    static @Nullable String describe(String owner, String name, String descriptor) {
+    static @Nullable String describe(String owner, String name, String descriptor, LoadSettings settings) {
         return VERDICTS.computeIfAbsent(
-                        List.of(owner, name, descriptor), key -> Optional.ofNullable(match(owner, name, descriptor)))
+                        new Call(owner, name, descriptor, settings.hasCompleteJdk()),
+                        call -> Optional.ofNullable(match(call)))
                 .orElse(null);
     }
 
-    private static @Nullable String match(String owner, String name, String descriptor) {
-        String member = owner + "." + name;
+    private static @Nullable String match(Call call) {
+        String signature = MemberPattern.signature(call.owner, call.name, call.descriptor);
         for (Rule rule : RULES) {
-            if (rule.members.matcher(member).matches()) {
-                return phrase(rule.activity, owner, name);
+            if (rule.rejects(signature, call.hasCompleteJdk)) {
+                return phrase(rule.activity, call.owner, call.name, rule.remedy);
             }
         }
-        return NodeFiles.reachesRealFiles(owner, name, descriptor)
-                ? phrase("uses the machine's files", owner, name)
+        return NodeFiles.reachesRealFiles(call.owner, call.name, call.descriptor)
+                ? phrase("uses the machine's files", call.owner, call.name, FILE_REMEDY)
                 : null;
     }
 
@@ -83,9 +55,67 @@ final class RejectedCalls {
         return "it " + activity + " (" + (name.equals("<init>") ? "new " + type : type + "." + name) + ")";
     }
 
-    private record Rule(String activity, Pattern members) {
-        Rule(String activity, String... members) {
-            this(activity, Pattern.compile(String.join("|", members)));
+    static String phrase(String activity, String owner, String name, String remedy) {
+        return phrase(activity, owner, name) + " [remedy: " + remedy + "]";
+    }
+
+    private static List<Rule> read() {
+        List<Rule> rules = new ArrayList<>();
+        for (String line : lines()) {
+            if (line.startsWith(" ")) {
+                rules.get(rules.size() - 1).add(line.strip().split(" @", 2)[0]);
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                int colon = line.indexOf(": ");
+                rules.add(new Rule(line.substring(0, colon), line.substring(colon + 2)));
+            }
+        }
+        return List.copyOf(rules);
+    }
+
+    static List<String> lines() {
+        try {
+            return Resources.readLines(
+                    Resources.getResource(RejectedCalls.class, "rejected-calls.txt"), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private record Call(String owner, String name, String descriptor, boolean hasCompleteJdk) {}
+
+    private static final class Rule {
+        private final String activity;
+        private final String remedy;
+        private final List<MemberPattern> always = new ArrayList<>();
+        private final List<MemberPattern> added = new ArrayList<>();
+        private final List<MemberPattern> exempt = new ArrayList<>();
+
+        Rule(String activity, String remedy) {
+            this.activity = activity;
+            this.remedy = remedy;
+        }
+
+        void add(String line) {
+            switch (line.charAt(0)) {
+                case '+' -> added.add(new MemberPattern(line.substring(2)));
+                case '-' -> exempt.add(new MemberPattern(line.substring(2)));
+                default -> always.add(new MemberPattern(line));
+            }
+        }
+
+        boolean rejects(String signature, boolean hasCompleteJdk) {
+            return hasCompleteJdk
+                    ? (matches(always, signature) || matches(added, signature)) && !matches(exempt, signature)
+                    : matches(always, signature);
+        }
+
+        private static boolean matches(List<MemberPattern> patterns, String signature) {
+            for (MemberPattern pattern : patterns) {
+                if (pattern.matches(signature)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 }

@@ -25,8 +25,9 @@ final class JdkConnectionGuard extends ProxySelector {
         this.previous = previous;
     }
 
-    /** Wraps the JVM's selector, unless that is already a guard. */
+    /** Wraps the JVM's selector, unless that is already a guard, and its resolver. */
     static synchronized void install() {
+        JdkLookupGuard.install();
         ProxySelector current = getDefault();
         if (!(current instanceof JdkConnectionGuard)) {
             setDefault(new JdkConnectionGuard(current));
@@ -39,7 +40,9 @@ final class JdkConnectionGuard extends ProxySelector {
             return previous == null ? DIRECT : previous.select(uri);
         }
         if (STACK.getCallerClass().getClassLoader() == null) {
-            throw Incarnation.current().reject("it opens a real connection to " + uri + " through the JDK");
+            throw Incarnation.current()
+                    .reject("it opens a real connection to " + uri + " through the JDK"
+                            + " [remedy: give the JDK a stream with the content instead of its URL]");
         }
         // the guest asks by itself, and the simulated network has no proxy
         return DIRECT;

@@ -1,0 +1,86 @@
+package dev.lockstep.threads.net;
+
+import com.google.common.base.Suppliers;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.scheduler.GuestRuntime;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.JdkInternals;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the lookups that JDK code makes for a guest from the machine's name service, as when a deserialized URL is
+ * compared. It wraps the JVM's resolver, which still serves all other threads.
+ *
+ * <p>The JVM caches the result of looking up a name for all threads, even a failure, so such a lookup is rejected rather
+ * than answered. The names of the local host and of an address are unknown, which their callers expect.
+ */
+final class JdkLookupGuard implements InvocationHandler {
+    private static final Supplier<JdkLookupGuard> INSTALLED = Suppliers.memoize(JdkLookupGuard::create);
+
+    private final MethodHandles.Lookup lookup;
+    private final Object previous;
+
+    private JdkLookupGuard(MethodHandles.Lookup lookup, Object previous) {
+        this.lookup = lookup;
+        this.previous = previous;
+    }
+
+    /** Wraps the JVM's resolver, on the first call. */
+    static void install() {
+        var unused = INSTALLED.get();
+    }
+
+    private static JdkLookupGuard create() {
+        try {
+            return wrapResolver();
+        } catch (Throwable e) {
+            throw new IllegalStateException("the resolver of this JDK cannot be guarded", e);
+        }
+    }
+
+    private static JdkLookupGuard wrapResolver() throws Throwable {
+        MethodHandles.Lookup lookup = JdkInternals.privilegedLookup();
+        boolean isLazy = Runtime.version().feature() > 17;
+        Field field = InetAddress.class.getDeclaredField(isLazy ? "resolver" : "nameService");
+        VarHandle resolver = lookup.findStaticVarHandle(InetAddress.class, field.getName(), field.getType());
+        Object previous = isLazy
+                ? lookup.unreflect(InetAddress.class.getDeclaredMethod("resolver"))
+                        .invoke()
+                : resolver.get();
+        JdkLookupGuard guard = new JdkLookupGuard(lookup, previous);
+        resolver.setVolatile(Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, guard));
+        return guard;
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        List<Object> operands = arguments == null ? List.of() : List.of(arguments);
+        if (method.getDeclaringClass() == Object.class
+                || !GuestRuntime.isGuestThread()
+                || !RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
+            return lookup.unreflect(method).bindTo(previous).invokeWithArguments(operands);
+        }
+        if (operands.get(0) instanceof String host && !isForLocalHost()) {
+            throw Incarnation.current()
+                    .reject("it looks up the name " + host + " on the machine through the JDK"
+                            + " [remedy: give an IP address, or one from InetAddress.getByName]");
+        }
+        throw new UnknownHostException("a simulated node cannot use the machine's name service");
+    }
+
+    private static boolean isForLocalHost() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("getLocalHost")
+                        && frame.getClassName().equals(InetAddress.class.getName())));
+    }
+}
