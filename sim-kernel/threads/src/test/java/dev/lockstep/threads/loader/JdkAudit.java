@@ -1,7 +1,9 @@
 package dev.lockstep.threads.loader;
 
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_PROTECTED;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 
 import dev.lockstep.threads.loader.AuditRule.Role;
@@ -69,6 +71,36 @@ final class JdkAudit {
                 .filter(entry -> reach.of(entry.member) != 0)
                 .map(this::judge)
                 .toList();
+    }
+
+    /** Returns the ways to bypass a substitute or a rejection by naming a subclass that inherits the member. */
+    List<String> bypasses() {
+        List<String> bypasses = new ArrayList<>();
+        for (Entry entry : entries) {
+            JdkMember member = entry.member;
+            boolean isInherited =
+                    member.isOverridable() || (member.is(ACC_STATIC) && (member.owner.access & ACC_INTERFACE) == 0);
+            if (isInherited
+                    && reach.of(member) != 0
+                    && !member.owner.name.equals(ClassNames.OBJECT)
+                    && probe.treatmentOf(entry.owner, member) != Treatment.UNCHANGED) {
+                addBypasses(entry.owner, member, bypasses);
+            }
+        }
+        return bypasses;
+    }
+
+    private void addBypasses(JdkClass type, JdkMember member, List<String> bypasses) {
+        for (JdkClass subtype : type.subtypes) {
+            if (member.equals(subtype.resolve(member.name + member.descriptor))) {
+                if (subtype.isApi
+                        && probe.isResolved(subtype)
+                        && probe.treatmentOf(subtype, member) == Treatment.UNCHANGED) {
+                    bypasses.add(member + " through " + subtype.name);
+                }
+                addBypasses(subtype, member, bypasses);
+            }
+        }
     }
 
     List<AuditRule> unusedRules() {

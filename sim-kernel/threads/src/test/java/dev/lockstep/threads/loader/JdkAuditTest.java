@@ -32,6 +32,7 @@ class JdkAuditTest {
 
     private List<Finding> findings = List.of();
     private List<AuditRule> unusedRules = List.of();
+    private List<String> bypasses = List.of();
     private List<String> unusedRejections = List.of();
 
     @BeforeAll
@@ -41,6 +42,7 @@ class JdkAuditTest {
                 .flatMap(resource -> AuditRule.read(resource).stream())
                 .toList());
         findings = audit.findings();
+        bypasses = audit.bypasses();
         unusedRules = audit.unusedRules();
         unusedRejections = RejectedCalls.lines().stream()
                 .filter(line -> line.startsWith(" ") && (!line.contains("@") || line.endsWith("@" + JDK)))
@@ -64,6 +66,15 @@ class JdkAuditTest {
                         .map(finding -> "\n" + finding.chains())
                         .limit(100))
                 .as("simulate these, or add them to rejected-calls.txt, harmless.txt or differences.txt")
+                .isEmpty();
+    }
+
+    @Test
+    void noSubclassBypassesASubstituteOrRejection() {
+        // the order of a linked map does not depend on hashes, and a null cipher draws no random numbers
+        assertThat(bypasses)
+                .isNotEmpty()
+                .filteredOn(bypass -> !bypass.endsWith("/LinkedHashMap") && !bypass.endsWith("/NullCipher"))
                 .isEmpty();
     }
 
