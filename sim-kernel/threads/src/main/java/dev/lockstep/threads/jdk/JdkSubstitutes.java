@@ -18,6 +18,7 @@ public final class JdkSubstitutes {
             GuestThreadLocal.class,
             GuestLockSupport.class,
             Waiting.class,
+            SequentialStreams.class,
             Clocks.class,
             Randomness.class,
             IdentityHashes.class,

@@ -99,6 +99,9 @@ final class CallRewriter {
         String owner = Type.getInternalName(declarer);
         InsnList adapted = CallAdapters.adapt(method, owner, call);
         String rejection = adapted == null ? rejectionOf(owner, call) : null;
+        if (adapted == null && rejection == null) {
+            return InternalCalls.checked(type.name, declarer, call, path.settings());
+        }
         return rejection == null
                 ? adapted
                 : Bytecode.list(new LdcInsnNode(rejection), Bytecode.call(Hooks.class, "reject"), Bytecode.copy(call));
@@ -113,14 +116,18 @@ final class CallRewriter {
         if (ClassNames.isSubclassed(owner) && call.name.equals("<init>")) {
             return null;
         }
-        String rejection = RejectedCalls.describe(owner, call.name, call.desc);
+        String rejection = RejectedCalls.describe(owner, call.name, call.desc, path.settings());
         boolean isDeclaredByJdk = owner.equals(call.owner)
                 && !owner.equals(ClassNames.OBJECT)
                 && !owner.matches("java/lang/invoke/(Var|Method)Handle");
         if (rejection == null
                 && isDeclaredByJdk
                 && (call.desc.contains("L" + ClassNames.COPY_PREFIX) || call.desc.contains("Ldev/lockstep/threads/"))) {
-            return RejectedCalls.phrase("passes a thread, lock, future or file to the JDK", owner, call.name);
+            return RejectedCalls.phrase(
+                    "passes a thread, lock, future or file to the JDK",
+                    owner,
+                    call.name,
+                    "call an overload without it, or turn off the feature");
         }
         return rejection;
     }

@@ -137,7 +137,11 @@ public final class ReflectiveCalls {
     private static void requireAllowed(Executable member, String name, String descriptor) {
         Class<?> owner = member.getDeclaringClass();
         String rejection = owner.getModule().isNamed()
-                ? RejectedCalls.describe(Type.getInternalName(owner), name, descriptor)
+                ? RejectedCalls.describe(
+                        Type.getInternalName(owner),
+                        name,
+                        descriptor,
+                        GuestLoader.currentPath().settings())
                 : null;
         if (rejection != null) {
             throw Incarnation.current().reject(rejection);

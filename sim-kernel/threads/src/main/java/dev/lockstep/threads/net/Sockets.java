@@ -34,6 +34,7 @@ public final class Sockets {
             GuestDatagramSocket.class,
             GuestMulticastSocket.class,
             DatagramChannels.class,
+            NetworkLogins.class,
             LockedStreams.class,
             LockedReaders.class,
             LockedWriters.class);
