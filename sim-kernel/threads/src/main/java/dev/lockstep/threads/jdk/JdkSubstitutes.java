@@ -24,6 +24,7 @@ public final class JdkSubstitutes {
             VirtualThreads.class,
             ThreadBuilders.class,
             Waiting.class,
+            SequentialStreams.class,
             Clocks.class,
             Randomness.class,
             IdentityHashes.class,

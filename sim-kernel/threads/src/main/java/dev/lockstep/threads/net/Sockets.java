@@ -37,6 +37,7 @@ public final class Sockets {
             DatagramChannels.class,
             GuestPipe.class,
             AsyncProvider.class,
+            NetworkLogins.class,
             LockedStreams.class,
             LockedReaders.class,
             LockedWriters.class);
