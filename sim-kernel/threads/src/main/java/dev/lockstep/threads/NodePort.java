@@ -10,6 +10,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
+import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.files.FileHost;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.files.PageCache;
@@ -217,6 +218,17 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public long currentTimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
+    }
+
+    @Override
+    public @Nullable ClassPathFiles classPath() {
+        return ClassPathFiles.current();
+    }
+
+    @Override
+    public long listingSalt() {
+        Incarnation incarnation = Incarnation.current();
+        return RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision()) ? incarnation.hashSalt() : 0;
     }
 
     @Override

@@ -270,7 +270,7 @@ class FilesTest {
             File last = Files.createTempDirectory("j").resolve("j").toFile();
             say(last.createNewFile() + " " + last.createNewFile() + " " + last.renameTo(new File(root, "j")));
             StringBuilder all = new StringBuilder();
-            for (File file : root.listFiles(File::isFile)) {
+            for (File file : new TreeSet<>(List.of(root.listFiles(File::isFile)))) {
                 try (BufferedReader reader = new BufferedReader(new FileReader(file, UTF_8))) {
                     all.append(reader.readLine());
                 }
@@ -332,11 +332,16 @@ class FilesTest {
         "createSymbolicLink",
         "FileDescriptor"
     })
-    void whatIsNotSimulatedIsRejectedByName(String way, @TempDir Path directory) {
-        assertThatThrownBy(() -> Stage.run(
-                        LeavesTheSimulation.class,
-                        way,
-                        directory.resolve("real").toString()))
+    void whatTheFourthRevisionDoesNotSimulateIsRejectedByName(String way, @TempDir Path directory) {
+        assertThatThrownBy(() -> new Stage(
+                                1,
+                                GuestProgram.of(
+                                        LeavesTheSimulation.class,
+                                        way,
+                                        directory.resolve("real").toString()),
+                                1,
+                                4)
+                        .run())
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContainingAll(way, "LeavesTheSimulation.run(FilesTest.java:");
         assertThat(directory).isEmptyDirectory();

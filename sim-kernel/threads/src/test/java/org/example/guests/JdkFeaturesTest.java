@@ -219,9 +219,12 @@ class JdkFeaturesTest {
 
         assertThat(Stage.run(OpensUrl.class, real).said).containsExactly("not found");
         assertThat(Stage.run(OpensUrl.class, "file:/own%20file").said).containsExactly("own");
-        assertThat(Stage.run(OpensUrl.class, inDirectory).said).hasSize(1).doesNotContain("not found");
-        assertThat(Stage.run(OpensUrl.class, inJar).said).hasSize(1).doesNotContain("not found");
-        assertThatThrownBy(() -> Stage.run(OpensUrl.class, "jar:" + real + "!/entry"))
+        for (String resource : List.of(inDirectory, inJar)) {
+            GuestProgram program = GuestProgram.of(OpensUrl.class, resource);
+            assertThat(new Stage(1, program, 1, 4).run().said).hasSize(1).doesNotContain("not found");
+        }
+        assertThat(Stage.run(OpensUrl.class, inDirectory).said).containsExactly("not found");
+        assertThatThrownBy(() -> new Stage(1, GuestProgram.of(OpensUrl.class, "jar:" + real + "!/entry"), 1, 4).run())
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContaining("not a resource of the class path");
     }

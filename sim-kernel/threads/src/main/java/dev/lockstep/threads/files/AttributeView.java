@@ -1,6 +1,7 @@
 package dev.lockstep.threads.files;
 
 import java.io.IOException;
+import java.nio.file.LinkOption;
 import java.nio.file.ProviderMismatchException;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
@@ -23,8 +24,10 @@ final class AttributeView implements PosixFileAttributeView {
     private static final Principal ROOT = new Principal("root");
 
     private final NodePath path;
+    private final boolean followsLink;
 
-    AttributeView(NodePath path) {
+    AttributeView(NodePath path, LinkOption... options) {
+        followsLink = NodePath.followsLinks(options);
         this.path = path;
     }
 
@@ -60,11 +63,13 @@ final class AttributeView implements PosixFileAttributeView {
 
     @Override
     public PosixFileAttributes readAttributes() throws IOException {
-        Inode inode = path.volume().existing(path);
+        Inode inode = inode();
         return new Attributes(
                 inode.id,
                 inode.isDirectory,
-                inode.content.size(),
+                inode.target != null,
+                inode.isDevice(),
+                inode.target != null ? inode.target.length() : inode.content.size(),
                 FileTime.fromMillis(inode.modifiedMillis),
                 inode.mode);
     }
@@ -100,9 +105,9 @@ final class AttributeView implements PosixFileAttributeView {
     @Override
     public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created)
             throws IOException {
-        Inode inode = path.volume().existing(path);
+        Inode inode = inode();
         if (modified != null) {
-            path.volume().setAttributes(path, inode.mode, modified.toMillis());
+            path.volume().setAttributes(path, inode, inode.mode, modified.toMillis());
         }
     }
 
@@ -112,7 +117,12 @@ final class AttributeView implements PosixFileAttributeView {
     }
 
     void setMode(int mode) throws IOException {
-        path.volume().setAttributes(path, mode, path.volume().existing(path).modifiedMillis);
+        Inode inode = inode();
+        path.volume().setAttributes(path, inode, mode, inode.modifiedMillis);
+    }
+
+    private Inode inode() throws IOException {
+        return path.volume().existing(path, followsLink);
     }
 
     @Override
@@ -176,7 +186,14 @@ final class AttributeView implements PosixFileAttributeView {
         }
     }
 
-    private record Attributes(Object fileKey, boolean isDirectory, long size, FileTime lastModifiedTime, int mode)
+    private record Attributes(
+            Object fileKey,
+            boolean isDirectory,
+            boolean isSymbolicLink,
+            boolean isOther,
+            long size,
+            FileTime lastModifiedTime,
+            int mode)
             implements PosixFileAttributes {
         @Override
         public FileTime lastAccessTime() {
@@ -190,17 +207,7 @@ final class AttributeView implements PosixFileAttributeView {
 
         @Override
         public boolean isRegularFile() {
-            return !isDirectory;
-        }
-
-        @Override
-        public boolean isSymbolicLink() {
-            return false;
-        }
-
-        @Override
-        public boolean isOther() {
-            return false;
+            return !isDirectory && !isSymbolicLink && !isOther;
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.lockstep.threads.files;
 
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
+import dev.lockstep.threads.files.FileChange.CreateSymbolicLink;
 import dev.lockstep.threads.files.FileChange.DeleteFile;
 import dev.lockstep.threads.files.FileChange.FileCheckpoint;
 import dev.lockstep.threads.files.FileChange.InodeChange;
@@ -63,7 +64,9 @@ final class CachedNames {
         Inode added = tree.find(path);
         List<CachedInode> changed = new ArrayList<>(List.of(cached(directory), cached(source)));
         if (added != null) {
-            boolean isNew = change instanceof CreateFile || change instanceof CreateDirectory;
+            boolean isNew = change instanceof CreateFile
+                    || change instanceof CreateDirectory
+                    || change instanceof CreateSymbolicLink;
             CachedInode predecessor = isNew ? inodes.remove(added.id) : null;
             if (predecessor != null) {
                 // a restarted process reuses the id of a file whose deletion is not durable yet
@@ -104,6 +107,8 @@ final class CachedNames {
             return file.path();
         } else if (change instanceof CreateDirectory directory) {
             return directory.path();
+        } else if (change instanceof CreateSymbolicLink link) {
+            return link.path();
         } else if (change instanceof LinkFile link) {
             return link.path();
         }

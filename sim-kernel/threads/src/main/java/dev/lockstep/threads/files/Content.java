@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The contents of a sparse file. A missing page reads as zeros, and all bytes of a page past the end of the file are
  * zero.
  */
-final class Content {
+class Content {
     static final int PAGE_BYTES = 4096;
 
     private static final byte[] HOLE = new byte[PAGE_BYTES];
@@ -34,7 +34,7 @@ final class Content {
 
     /** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
     int read(long offset, ByteBuffer target) {
-        int length = (int) Math.max(0, Math.min(target.remaining(), size - offset));
+        int length = (int) Math.max(0, Math.min(target.remaining(), size() - offset));
         copy(offset, length, target);
         return length;
     }

@@ -38,6 +38,13 @@ sealed interface FileChange {
         }
     }
 
+    record CreateSymbolicLink(String path, long inode, String target, long millis) implements FileChange {
+        @Override
+        public int sizeBytes() {
+            return METADATA_BYTES + path.length() + target.length();
+        }
+    }
+
     /** Adds a hard link. */
     record LinkFile(String path, long inode, long millis) implements FileChange {
         @Override

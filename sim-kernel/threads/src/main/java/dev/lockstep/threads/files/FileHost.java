@@ -3,6 +3,7 @@ package dev.lockstep.threads.files;
 import dev.lockstep.node.Storage;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node services that a file system uses. Guest threads never access storage directly: their writes are applied when
@@ -31,6 +32,16 @@ public interface FileHost {
 
     /** Returns the node's time of day, in milliseconds since the epoch. */
     long currentTimeMillis();
+
+    /** Returns the class path, or null in a revision whose nodes have no {@link SystemFiles}. */
+    default @Nullable ClassPathFiles classPath() {
+        return null;
+    }
+
+    /** Returns the salt of the hash that orders directory listings, or 0 to sort them by name. */
+    default long listingSalt() {
+        return 0;
+    }
 
     /** Returns zeroed memory for a mapping, which may be freed when the process ends. */
     default ByteBuffer allocateDirect(int capacity) {

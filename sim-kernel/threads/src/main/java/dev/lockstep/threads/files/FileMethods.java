@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.threads.substitution.Replaces;
@@ -7,12 +8,16 @@ import java.io.File;
 import java.io.FileFilter;
 import java.io.FilenameFilter;
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URL;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +39,12 @@ public final class FileMethods {
         return NodeFiles.pathOf(file).toUri(null);
     }
 
+    @Replaces(value = File.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static URL toURL(File file) throws MalformedURLException {
+        String path = getAbsolutePath(file);
+        return NodeUrls.parse("file:" + path + (isDirectory(file) && !path.endsWith("/") ? "/" : ""));
+    }
+
     @Replaces(File.class)
     public static String getAbsolutePath(File file) {
         return NodeFiles.pathOf(file).toAbsolutePath().toString();
@@ -46,7 +57,7 @@ public final class FileMethods {
 
     @Replaces(File.class)
     public static String getCanonicalPath(File file) {
-        return NodeFiles.pathOf(file).toAbsolutePath().normalize().toString();
+        return NodeFiles.pathOf(file).canonical().toString();
     }
 
     @Replaces(File.class)
@@ -66,7 +77,7 @@ public final class FileMethods {
 
     @Replaces(File.class)
     public static boolean canWrite(File file) {
-        return exists(file);
+        return succeeds(file, path -> path.getFileSystem().provider().checkAccess(path, AccessMode.WRITE));
     }
 
     @Replaces(File.class)
@@ -83,7 +94,7 @@ public final class FileMethods {
     @Replaces(File.class)
     public static boolean isFile(File file) {
         Inode inode = find(file);
-        return inode != null && !inode.isDirectory;
+        return inode != null && !inode.isDirectory && !inode.isDevice();
     }
 
     @Replaces(File.class)
@@ -132,12 +143,11 @@ public final class FileMethods {
 
     @Replaces(File.class)
     public static String @Nullable [] list(File file, @Nullable FilenameFilter filter) {
-        Inode inode = find(file);
-        if (inode == null || !inode.isDirectory) {
+        List<String> names = new ArrayList<>();
+        if (!succeeds(file, path -> names.addAll(path.volume().list(path)))) {
             return null;
         }
-        // a copy, because the filter is guest code
-        return List.copyOf(inode.entries.keySet()).stream()
+        return names.stream()
                 .filter(name -> filter == null || filter.accept(file, name))
                 .toArray(String[]::new);
     }

@@ -2,6 +2,7 @@ package dev.lockstep.threads.files;
 
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
+import dev.lockstep.threads.files.FileChange.CreateSymbolicLink;
 import dev.lockstep.threads.files.FileChange.DeleteFile;
 import dev.lockstep.threads.files.FileChange.FileCheckpoint;
 import dev.lockstep.threads.files.FileChange.InodeChange;
@@ -61,6 +62,8 @@ final class FileTree {
             create(file.path(), new Inode(file.inode(), false, file.mode(), file.millis()));
         } else if (change instanceof CreateDirectory directory) {
             create(directory.path(), new Inode(directory.inode(), true, directory.mode(), directory.millis()));
+        } else if (change instanceof CreateSymbolicLink link) {
+            create(link.path(), new Inode(link.inode(), false, 0777, link.millis(), new Content(), link.target()));
         } else if (change instanceof LinkFile link) {
             link(link.path(), inodes.get(link.inode()), link.millis());
         } else if (change instanceof RenameFile rename) {
@@ -86,6 +89,8 @@ final class FileTree {
             String child = path + "/" + name;
             if (!seen.add(inode.id)) {
                 changes.add(new LinkFile(child, inode.id, 0));
+            } else if (inode.target != null) {
+                changes.add(new CreateSymbolicLink(child, inode.id, inode.target, inode.modifiedMillis));
             } else if (inode.isDirectory) {
                 changes.add(new CreateDirectory(child, inode.id, inode.mode, 0));
                 describeDirectory(child, inode, seen, changes);

@@ -26,6 +26,7 @@ import java.nio.file.NotLinkException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
@@ -68,8 +69,9 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public Path getPath(URI uri) {
         if (uri.isAbsolute() && !getScheme().equalsIgnoreCase(uri.getScheme())) {
-            throw Incarnation.current()
-                    .reject("it opens another file system (a path with the URI scheme " + uri.getScheme() + ")");
+            NodeFiles.requireCompleteJdk(
+                    "it opens another file system (a path with the URI scheme " + uri.getScheme() + ")");
+            return ZipFileSystems.pathOf(uri);
         }
         return fileSystem.getPath(new File(uri).getPath());
     }
@@ -125,14 +127,21 @@ final class NodeFileProvider extends FileSystemProvider {
     }
 
     @Override
-    public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) {
-        throw Incarnation.current().reject("it creates a symbolic link (Files.createSymbolicLink)");
+    public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
+        NodeFiles.requireCompleteJdk("it creates a symbolic link (Files.createSymbolicLink)");
+        if (attributes.length > 0) {
+            throw new UnsupportedOperationException("a symbolic link has no initial attributes");
+        }
+        volume().createSymbolicLink(NodePath.cast(link), NodePath.cast(target).toString());
     }
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
-        existing(link);
-        throw new NotLinkException(link.toString());
+        String target = volume().existing(NodePath.cast(link), false).target;
+        if (target == null) {
+            throw new NotLinkException(link.toString());
+        }
+        return fileSystem.getPath(target);
     }
 
     @Override
@@ -145,12 +154,12 @@ final class NodeFileProvider extends FileSystemProvider {
         if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE)) {
             throw new UnsupportedOperationException("a copy cannot be atomic");
         }
-        Inode inode = existing(source);
+        Inode inode = volume().existing(NodePath.cast(source), NodePath.followsLinks(options));
         NodePath to = NodePath.cast(target);
         if (vacate(to, inode, options)) {
-            volume().copy(inode, to);
+            Inode copy = volume().copy(inode, to);
             if (List.of(options).contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-                volume().setAttributes(to, inode.mode, inode.modifiedMillis);
+                volume().setAttributes(to, copy, inode.mode, inode.modifiedMillis);
             }
         }
     }
@@ -159,7 +168,8 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
         NodePath to = NodePath.cast(target);
-        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE) || vacate(to, existing(source), options)) {
+        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE)
+                || vacate(to, volume().existing(NodePath.cast(source), false), options)) {
             volume().rename(NodePath.cast(source), to);
         }
     }
@@ -184,6 +194,9 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
         Inode inode = existing(path);
+        if (List.of(modes).contains(AccessMode.WRITE) && inode.isSystem() && !inode.isDevice()) {
+            throw Volume.readOnly(NodePath.cast(path));
+        }
         if (List.of(modes).contains(AccessMode.EXECUTE) && !inode.isDirectory && (inode.mode & 0111) == 0) {
             throw new AccessDeniedException(path.toString());
         }
@@ -192,7 +205,7 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public <V extends FileAttributeView> @Nullable V getFileAttributeView(
             Path path, Class<V> type, LinkOption... options) {
-        return type.isAssignableFrom(PosixFileAttributeView.class) ? type.cast(view(path)) : null;
+        return type.isAssignableFrom(PosixFileAttributeView.class) ? type.cast(view(path, options)) : null;
     }
 
     @Override
@@ -201,17 +214,17 @@ final class NodeFileProvider extends FileSystemProvider {
         if (!type.isAssignableFrom(PosixFileAttributes.class)) {
             throw new UnsupportedOperationException(type.getName() + " is not supported");
         }
-        return type.cast(view(path).readAttributes());
+        return type.cast(view(path, options).readAttributes());
     }
 
     @Override
     public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options) throws IOException {
-        return view(path).read(attributes);
+        return view(path, options).read(attributes);
     }
 
     @Override
     public void setAttribute(Path path, String attribute, Object value, LinkOption... options) throws IOException {
-        view(path).set(attribute, value);
+        view(path, options).set(attribute, value);
     }
 
     /**
@@ -219,7 +232,7 @@ final class NodeFileProvider extends FileSystemProvider {
      * which case there is nothing to do.
      */
     private boolean vacate(NodePath target, Inode source, CopyOption... options) throws IOException {
-        Inode existing = volume().find(target);
+        Inode existing = volume().find(target, false);
         if (existing != null && existing != source) {
             if (!List.of(options).contains(StandardCopyOption.REPLACE_EXISTING)) {
                 throw new FileAlreadyExistsException(target.toString());
@@ -231,11 +244,14 @@ final class NodeFileProvider extends FileSystemProvider {
 
     private static OpenFile open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
+        if (options.contains(StandardOpenOption.CREATE_NEW)) {
+            ZipFileSystems.rejectUpdate(path);
+        }
         return new OpenFile(NodePath.cast(path), options, AttributeView.mode(attributes, Inode.FILE_MODE));
     }
 
-    private static AttributeView view(Path path) {
-        return new AttributeView(NodePath.cast(path));
+    private static AttributeView view(Path path, LinkOption... options) {
+        return new AttributeView(NodePath.cast(path), options);
     }
 
     private Inode existing(Path path) throws IOException {

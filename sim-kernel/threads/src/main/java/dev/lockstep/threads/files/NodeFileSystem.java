@@ -95,6 +95,7 @@ final class NodeFileSystem extends FileSystem {
 
     @Override
     public WatchService newWatchService() {
-        throw Incarnation.current().reject("it watches a directory (FileSystem.newWatchService)");
+        NodeFiles.requireCompleteJdk("it watches a directory (FileSystem.newWatchService)");
+        return new NodeWatchService(volume.watches());
     }
 }

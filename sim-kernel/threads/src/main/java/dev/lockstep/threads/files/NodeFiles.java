@@ -1,6 +1,8 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Storage;
+import dev.lockstep.threads.jdk.rewritten.GuestAsynchronousFileChannel;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.File;
 import java.util.List;
@@ -19,7 +21,14 @@ public final class NodeFiles {
             GuestFileWriter.class,
             GuestPrintStream.class,
             GuestPrintWriter.class,
-            GuestRandomAccessFile.class);
+            GuestRandomAccessFile.class,
+            GuestAsynchronousFileChannel.class,
+            GuestZipFile.class,
+            GuestJarFile.class,
+            ZipFileSystems.class,
+            ClassResources.class,
+            XmlFiles.class,
+            KeyStoreFiles.class);
 
     static final String TEMP_DIRECTORY = "/tmp";
 
@@ -42,6 +51,18 @@ public final class NodeFiles {
     /** Returns the file system of the calling guest thread's node. */
     static NodeFileSystem current() {
         return Incarnation.current().service(NodeFiles.class).fileSystem;
+    }
+
+    /** Rejects an operation that earlier revisions did not simulate. */
+    static void requireCompleteJdk(String what) {
+        if (!RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
+            throw Incarnation.current().reject(what);
+        }
+    }
+
+    /** Closes the real files behind the archives that an ended incarnation has left open. */
+    public static void release(Incarnation incarnation) {
+        Archives.of(incarnation).closeAll();
     }
 
     static NodePath pathOf(File file) {

@@ -1,6 +1,5 @@
 package dev.lockstep.threads.files;
 
-import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -193,8 +192,29 @@ final class NodePath implements Path {
 
     @Override
     public Path toRealPath(LinkOption... options) throws IOException {
-        volume().existing(this);
-        return toAbsolutePath().normalize();
+        boolean followsLinks = followsLinks(options);
+        volume().existing(this, followsLinks);
+        return followsLinks ? canonical() : toAbsolutePath().normalize();
+    }
+
+    static boolean followsLinks(Object[] options) {
+        return !Arrays.asList(options).contains(LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Returns the absolute, normalized path, with the symbolic links of its existing part resolved. */
+    NodePath canonical() {
+        NodePath absolute = toAbsolutePath();
+        for (int count = absolute.names.size(); count > 0; count--) {
+            try {
+                String real = volume().realPath(with(true, absolute.names.subList(0, count)));
+                return fileSystem
+                        .getPath(real, absolute.names.stream().skip(count).toArray(String[]::new))
+                        .normalize();
+            } catch (IOException missingParent) {
+                // try a shorter prefix
+            }
+        }
+        return absolute.normalize();
     }
 
     @Override
@@ -203,8 +223,12 @@ final class NodePath implements Path {
     }
 
     @Override
-    public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
-        throw Incarnation.current().reject("it watches a directory (Path.register)");
+    public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers)
+            throws IOException {
+        if (Objects.requireNonNull(watcher) instanceof NodeWatchService service) {
+            return service.register(this, events, modifiers);
+        }
+        throw new ProviderMismatchException();
     }
 
     @Override

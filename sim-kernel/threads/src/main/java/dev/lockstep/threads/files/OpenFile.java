@@ -44,11 +44,15 @@ final class OpenFile {
         isReadable = options.contains(READ) || !isWritable;
         isSynchronous = options.contains(SYNC) || options.contains(DSYNC);
         validate(options);
-        boolean creates =
-                isWritable && (options.contains(CREATE_NEW) || (options.contains(CREATE) && volume.find(path) == null));
-        inode = creates ? volume.createFile(path, mode) : volume.existing(path);
+        inode = findOrCreate(options, mode);
+        if (inode.target != null) {
+            throw Volume.tooManyLinks(path);
+        }
         if (isWritable && inode.isDirectory) {
             throw new FileSystemException(path.toString(), null, "Is a directory");
+        }
+        if (isWritable && inode.isSystem() && !inode.isDevice()) {
+            throw Volume.readOnly(path);
         }
         if (isWritable && options.contains(TRUNCATE_EXISTING) && inode.content.size() > 0) {
             volume.resize(path, inode, 0);
@@ -57,6 +61,18 @@ final class OpenFile {
             // as the JDK does on Linux
             volume.delete(path);
         }
+    }
+
+    private Inode findOrCreate(Set<? extends OpenOption> options, int mode) throws IOException {
+        boolean followsLink = !options.contains(LinkOption.NOFOLLOW_LINKS);
+        if (isWritable && options.contains(CREATE_NEW)) {
+            return volume.createFile(path, mode);
+        }
+        if (isWritable && options.contains(CREATE) && volume.find(path, followsLink) == null) {
+            boolean isDanglingLink = volume.find(path, false) != null;
+            return volume.createFile(isDanglingLink ? path.canonical() : path, mode);
+        }
+        return volume.existing(path, followsLink);
     }
 
     /** Opens a file for a {@code java.io} class, which reports every failure as a {@code FileNotFoundException}. */

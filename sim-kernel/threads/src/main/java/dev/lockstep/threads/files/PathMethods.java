@@ -1,9 +1,11 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -71,6 +73,13 @@ public final class PathMethods {
         NodePath path = unusedName(directory, prefix, "");
         path.volume().createDirectory(path, AttributeView.mode(attributes, 0700));
         return path;
+    }
+
+    /** Uses only the JDK's own table of extensions, not those of the machine. */
+    @Replaces(value = Files.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static @Nullable String probeContentType(Path path) {
+        Path name = path.getFileName();
+        return name == null ? null : URLConnection.guessContentTypeFromName(name.toString());
     }
 
     private static NodePath unusedName(Path directory, @Nullable String prefix, String suffix) {

@@ -4,6 +4,7 @@ import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
+import dev.lockstep.threads.files.FileChange.CreateSymbolicLink;
 import dev.lockstep.threads.files.FileChange.DeleteFile;
 import dev.lockstep.threads.files.FileChange.LinkFile;
 import dev.lockstep.threads.files.FileChange.RenameFile;
@@ -209,6 +210,8 @@ final class PowerFailure {
             return "the new file " + file.path();
         } else if (change instanceof CreateDirectory directory) {
             return "the new directory " + directory.path();
+        } else if (change instanceof CreateSymbolicLink link) {
+            return "the symbolic link " + link.path();
         } else if (change instanceof LinkFile link) {
             return "the link " + link.path();
         } else if (change instanceof RenameFile rename) {

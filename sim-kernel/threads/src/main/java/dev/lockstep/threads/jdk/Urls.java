@@ -3,6 +3,7 @@ package dev.lockstep.threads.jdk;
 import com.google.common.base.Suppliers;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.GuestFileInputStream;
+import dev.lockstep.threads.files.NodeUrls;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
@@ -13,9 +14,7 @@ import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URL;
 import java.net.URLConnection;
-import java.net.URLDecoder;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -34,6 +33,7 @@ public final class Urls {
      * query the machine's name service.
      */
     public static URL resolved(URL url) throws UnknownHostException {
+        NodeUrls.bind(url);
         String host = url.getHost();
         if (host != null
                 && !host.isEmpty()
@@ -53,6 +53,9 @@ public final class Urls {
 
     @Replaces(URL.class)
     public static URLConnection openConnection(URL url) throws IOException {
+        if (NodeUrls.opens(url)) {
+            return NodeUrls.open(url);
+        }
         String text = url.toString();
         if (!text.matches("(file|jar:file|jrt):/.*")) {
             throw Incarnation.current().reject("it opens a socket (java.net.URL.openConnection)");
@@ -91,9 +94,7 @@ public final class Urls {
     }
 
     private static String pathOf(URL url) {
-        // a plus sign stands for a space only in a query, and some URLs have a bare percent sign
-        return URLDecoder.decode(
-                url.getPath().replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+        return NodeUrls.decode(url.getPath());
     }
 
     private static final class NodeFileConnection extends URLConnection {

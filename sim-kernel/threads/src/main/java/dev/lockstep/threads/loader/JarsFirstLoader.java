@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.files.ClassPathFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,12 +9,14 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class JarsFirstLoader extends ClassLoader {
     private static final ClassLoader LOCKSTEP = JarsFirstLoader.class.getClassLoader();
 
+    private final List<Path> jarPaths;
     private final URLClassLoader jars;
     private final Map<String, JarFile> openJars = new ConcurrentHashMap<>();
     private final ClassLoader user;
@@ -41,10 +45,31 @@ final class JarsFirstLoader extends ClassLoader {
     JarsFirstLoader(List<Path> jars, ClassLoader user, List<Class<?>> userClasses) {
         super(ClassLoader.getPlatformClassLoader());
         this.jars = new URLClassLoader(jars.stream().map(JarsFirstLoader::urlOf).toArray(URL[]::new), null);
+        jarPaths = List.copyOf(jars);
         this.user = user;
         userRoots = userClasses.stream()
                 .flatMap(type -> rootsOf(user, type.getName().replace('.', '/') + ".class").stream())
                 .collect(Collectors.toSet());
+    }
+
+    List<Path> jarPaths() {
+        return jarPaths;
+    }
+
+    /** Returns the jars and directories of the user's code. */
+    List<Path> userPaths() {
+        List<Path> shared = ClassPathEntries.of(LOCKSTEP);
+        Set<Path> roots = userRoots.stream()
+                .map(ClassPathFiles::hostFileOf)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        List<Path> added = user.equals(LOCKSTEP) ? List.of() : ClassPathEntries.declaredBy(user);
+        return ClassPathEntries.of(user).stream()
+                .filter(path -> !shared.contains(path)
+                        || added.contains(path)
+                        || roots.contains(path)
+                        || Files.isDirectory(path))
+                .toList();
     }
 
     /** Returns the host's class. Only classes that guests share with the host are requested. */

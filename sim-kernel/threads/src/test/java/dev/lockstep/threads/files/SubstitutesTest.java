@@ -34,7 +34,7 @@ class SubstitutesTest {
     }
 
     @Test
-    void everyMethodOfFileButToUrlIsHarmlessOrHasASubstitute() {
+    void everyMethodOfFileIsHarmlessOrHasASubstitute() {
         Set<String> substituted = signatures(FileMethods.class);
         List<String> rejected = new ArrayList<>();
         for (Method method : File.class.getMethods()) {
@@ -45,7 +45,7 @@ class SubstitutesTest {
                 rejected.add(method.getName());
             }
         }
-        assertThat(rejected).containsExactly("toURL");
+        assertThat(rejected).isEmpty();
     }
 
     @ParameterizedTest

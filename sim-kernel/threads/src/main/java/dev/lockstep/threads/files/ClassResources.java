@@ -1,0 +1,63 @@
+package dev.lockstep.threads.files;
+
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.security.cert.Certificate;
+import java.util.Enumeration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Substitutes for the methods that tell where a class comes from without asking the guest's class loader. */
+public final class ClassResources {
+    private ClassResources() {}
+
+    /** Looks up the code source on demand, so that loading a class does not pay for it. */
+    @Replaces(value = Class.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static ProtectionDomain getProtectionDomain(Class<?> type) {
+        if (isOfLockstep(type)) {
+            return Object.class.getProtectionDomain();
+        }
+        ClassPathFiles files = ClassPathFiles.of(type.getClassLoader());
+        Class<?> named = type.isHidden() ? type.getNestHost() : type;
+        URL location = files == null ? null : files.locationOf(named.getName().replace('.', '/') + ".class");
+        return location == null
+                ? type.getProtectionDomain()
+                : new ProtectionDomain(
+                        new CodeSource(location, (Certificate[]) null), null, type.getClassLoader(), null);
+    }
+
+    /** A substitute such as that of {@code Thread} would otherwise search the host's class path. */
+    @Replaces(value = Class.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static @Nullable URL getResource(Class<?> type, String name) {
+        if (!isOfLockstep(type)) {
+            return type.getResource(name);
+        }
+        return name.startsWith("/") ? getSystemResource(name.substring(1)) : null;
+    }
+
+    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static @Nullable URL getSystemResource(String name) {
+        return Incarnation.current().loader().getResource(name);
+    }
+
+    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static Enumeration<URL> getSystemResources(String name) throws IOException {
+        return Incarnation.current().loader().getResources(name);
+    }
+
+    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static @Nullable InputStream getSystemResourceAsStream(String name) {
+        return Incarnation.current().loader().getResourceAsStream(name);
+    }
+
+    private static boolean isOfLockstep(Class<?> type) {
+        return !type.getModule().isNamed()
+                && Objects.equals(type.getClassLoader(), ClassResources.class.getClassLoader());
+    }
+}
