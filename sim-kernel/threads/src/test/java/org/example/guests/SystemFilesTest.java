@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.threads.GuestProgram;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
@@ -202,6 +204,42 @@ class SystemFilesTest {
         orders.addAll(new Stage(2, program, 2).run().said);
         assertThat(orders).hasSize(4).doesNotHaveDuplicates().doesNotContain("reordered", "abcdefghijkl");
         assertThat(new Stage(1, program, 1, 4).run().said).containsExactly("abcdefghijkl");
+    }
+
+    static final class KeepsLinks extends Script {
+        @Override
+        void run() throws Exception {
+            Path data = Files.createDirectories(Path.of("data"));
+            if (data.toFile().list().length == 0) {
+                for (char name = 'a'; name <= 'l'; name++) {
+                    Files.createSymbolicLink(data.resolve("" + name), Path.of("target"));
+                }
+                // enough writes for a checkpoint
+                for (int i = 0; i < 10; i++) {
+                    Files.write(Path.of("rewritten"), new byte[100_000]);
+                }
+                for (Path synced : List.of(data, Path.of("/"))) {
+                    try (FileChannel channel = FileChannel.open(synced)) {
+                        channel.force(true);
+                    }
+                }
+                Files.createSymbolicLink(Path.of("unsynced"), data);
+            }
+            say(Files.readSymbolicLink(data.resolve("l")) + " " + Files.exists(Path.of("unsynced")));
+            say(String.join("", data.toFile().list()));
+        }
+    }
+
+    @Test
+    void aPowerFailureKeepsOnlySyncedLinksAndReordersListings() {
+        Stage stage = new Stage(1, GuestProgram.of(KeepsLinks.class), 1);
+        stage.simulation.runUntil(1_000_000_000L);
+        stage.simulation.crash(0, DiskFate.LOSE_UNSYNCED);
+        stage.simulation.restart(0);
+        List<String> said = stage.run().said;
+
+        assertThat(List.of(said.get(0), said.get(2))).containsExactly("target true", "target false");
+        assertThat(said.get(3)).hasSize(12).isNotEqualTo(said.get(1));
     }
 
     static final class UpdatesAnArchive extends Script {

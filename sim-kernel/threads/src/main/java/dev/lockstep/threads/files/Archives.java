@@ -48,7 +48,7 @@ final class Archives {
         }
         NodePath path = NodeFiles.pathOf(file);
         Inode inode = path.volume().existing(path);
-        if (inode.content instanceof HostContent content) {
+        if (inode.content.source instanceof HostContent content) {
             return new Source(file.getPath(), content.file, ZipFile.OPEN_READ);
         }
         if (inode.isDevice()) {

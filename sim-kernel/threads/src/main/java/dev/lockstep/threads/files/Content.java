@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The contents of a sparse file. A missing page reads as zeros, and all bytes of a page past the end of the file are
  * zero.
  */
-class Content {
+final class Content {
     static final int PAGE_BYTES = 4096;
 
     private static final byte[] HOLE = new byte[PAGE_BYTES];
@@ -24,8 +25,23 @@ class Content {
     private final List<Mapping> mappings = new ArrayList<>();
     private long size;
 
+    /** The read-only bytes of a system file, which has no pages; null for a file on the disk. */
+    final @Nullable Source source;
+
+    /** Bytes that are not stored on the disk. */
+    interface Source {
+        long size();
+
+        /** See {@link Content#read}. */
+        int read(long offset, ByteBuffer target);
+    }
+
+    Content(@Nullable Source source) {
+        this.source = source;
+    }
+
     long size() {
-        return size;
+        return source == null ? size : source.size();
     }
 
     long allocatedBytes() {
@@ -34,7 +50,10 @@ class Content {
 
     /** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
     int read(long offset, ByteBuffer target) {
-        int length = (int) Math.max(0, Math.min(target.remaining(), size() - offset));
+        if (source != null) {
+            return source.read(offset, target);
+        }
+        int length = (int) Math.max(0, Math.min(target.remaining(), size - offset));
         copy(offset, length, target);
         return length;
     }
@@ -51,6 +70,10 @@ class Content {
 
     /** Copies a range into a buffer of zeros, and returns the buffer. */
     ByteBuffer fill(long offset, ByteBuffer zeros) {
+        if (source != null) {
+            source.read(offset, zeros);
+            return zeros.clear();
+        }
         long end = offset + zeros.capacity();
         for (long start : pages.subMap(offset - offset % PAGE_BYTES, end).keySet()) {
             long from = Math.max(start, offset);

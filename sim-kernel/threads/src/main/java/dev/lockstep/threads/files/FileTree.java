@@ -63,7 +63,7 @@ final class FileTree {
         } else if (change instanceof CreateDirectory directory) {
             create(directory.path(), new Inode(directory.inode(), true, directory.mode(), directory.millis()));
         } else if (change instanceof CreateSymbolicLink link) {
-            create(link.path(), new Inode(link.inode(), false, 0777, link.millis(), new Content(), link.target()));
+            create(link.path(), new Inode(link.inode(), false, 0777, link.millis(), new Content(null), link.target()));
         } else if (change instanceof LinkFile link) {
             link(link.path(), inodes.get(link.inode()), link.millis());
         } else if (change instanceof RenameFile rename) {

@@ -7,7 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 
 /** The contents of a file of the class path. It keeps one block in memory and no real file open, so a crash has nothing to release. */
-final class HostContent extends Content {
+final class HostContent implements Content.Source {
     private static final int BLOCK_BYTES = 16 * 1024;
 
     final File file;
@@ -22,12 +22,13 @@ final class HostContent extends Content {
     }
 
     @Override
-    long size() {
+    public long size() {
         return length;
     }
 
     @Override
-    void copy(long offset, int count, ByteBuffer target) {
+    public int read(long offset, ByteBuffer target) {
+        int count = (int) Math.max(0, Math.min(target.remaining(), length - offset));
         for (int done = 0; done < count; ) {
             int inBlock = (int) ((offset + done) % BLOCK_BYTES);
             load(offset + done - inBlock);
@@ -35,12 +36,7 @@ final class HostContent extends Content {
             target.put(block, inBlock, part);
             done += part;
         }
-    }
-
-    @Override
-    ByteBuffer fill(long offset, ByteBuffer zeros) {
-        read(offset, zeros);
-        return zeros.clear();
+        return count;
     }
 
     private void load(long start) {

@@ -35,7 +35,7 @@ final class Inode {
     int links;
 
     Inode(long id, boolean isDirectory, int mode, long modifiedMillis) {
-        this(id, isDirectory, mode, modifiedMillis, new Content(), null);
+        this(id, isDirectory, mode, modifiedMillis, new Content(null), null);
     }
 
     Inode(long id, boolean isDirectory, int mode, long modifiedMillis, Content content, @Nullable String target) {
@@ -53,6 +53,6 @@ final class Inode {
     }
 
     boolean isDevice() {
-        return content instanceof SystemFiles.Device;
+        return content.source instanceof SystemFiles.Device;
     }
 }

@@ -30,7 +30,7 @@ final class NodeJarConnection extends JarURLConnection {
     @Override
     public JarFile getJarFile() throws IOException {
         if (jar == null) {
-            jar = open();
+            jar = open(true);
             connected = true;
         }
         return jar;
@@ -41,7 +41,7 @@ final class NodeJarConnection extends JarURLConnection {
         if (getEntryName() == null) {
             throw new IOException("no entry name specified");
         }
-        try (JarFile own = open();
+        try (JarFile own = open(false);
                 InputStream in = own.getInputStream(own.getEntry(getEntryName()))) {
             return new ByteArrayInputStream(in.readAllBytes());
         }
@@ -49,7 +49,7 @@ final class NodeJarConnection extends JarURLConnection {
 
     @Override
     public long getContentLengthLong() {
-        try (JarFile own = open()) {
+        try (JarFile own = open(false)) {
             return getEntryName() == null
                     ? jarFileURLConnection.getContentLengthLong()
                     : own.getEntry(getEntryName()).getSize();
@@ -73,9 +73,10 @@ final class NodeJarConnection extends JarURLConnection {
         return jarFileURLConnection.getHeaderField(name);
     }
 
-    private JarFile open() throws IOException {
+    private JarFile open(boolean verifies) throws IOException {
         Runtime.Version version = "runtime".equals(url.getRef()) ? JarFile.runtimeVersion() : JarFile.baseVersion();
-        JarFile opened = new GuestJarFile(new File(NodeUrls.pathOf(getJarFileURL())), true, ZipFile.OPEN_READ, version);
+        JarFile opened =
+                new GuestJarFile(new File(NodeUrls.pathOf(getJarFileURL())), verifies, ZipFile.OPEN_READ, version);
         if (getEntryName() != null && opened.getEntry(getEntryName()) == null) {
             opened.close();
             throw new FileNotFoundException("JAR entry " + getEntryName() + " not found in " + opened.getName());

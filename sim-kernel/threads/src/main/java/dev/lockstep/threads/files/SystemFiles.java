@@ -75,8 +75,8 @@ final class SystemFiles {
         return new Inode(idOf(path), true, Inode.DIRECTORY_MODE, MODIFIED_MILLIS);
     }
 
-    private static Inode file(String path, int mode, Content content) {
-        return new Inode(idOf(path), false, mode, MODIFIED_MILLIS, content, null);
+    private static Inode file(String path, int mode, Content.Source source) {
+        return new Inode(idOf(path), false, mode, MODIFIED_MILLIS, new Content(source), null);
     }
 
     private static long idOf(String path) {
@@ -84,7 +84,7 @@ final class SystemFiles {
     }
 
     /** A device, which discards what is written to it. */
-    static final class Device extends Content {
+    static final class Device implements Content.Source {
         /** Supplies the endless input; null if there is none. */
         private final @Nullable LongSupplier input;
 
@@ -93,7 +93,12 @@ final class SystemFiles {
         }
 
         @Override
-        int read(long offset, ByteBuffer target) {
+        public long size() {
+            return 0;
+        }
+
+        @Override
+        public int read(long offset, ByteBuffer target) {
             if (input == null) {
                 return 0;
             }

@@ -20,6 +20,7 @@ import org.w3c.dom.ls.DOMImplementationLS;
 import org.w3c.dom.ls.LSOutput;
 import org.w3c.dom.ls.LSSerializer;
 import org.xml.sax.SAXException;
+import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
@@ -47,6 +48,11 @@ public final class XmlFiles {
     @Replaces(value = SAXParser.class, since = RuntimeFeature.COMPLETE_JDK, delegates = true)
     public static void parse(SAXParser parser, String uri, DefaultHandler handler) throws SAXException, IOException {
         parser.parse(absolute(uri), handler);
+    }
+
+    @Replaces(value = XMLReader.class, since = RuntimeFeature.COMPLETE_JDK, delegates = true)
+    public static void parse(XMLReader reader, String uri) throws SAXException, IOException {
+        reader.parse(absolute(uri));
     }
 
     @Replaces(value = SchemaFactory.class, since = RuntimeFeature.COMPLETE_JDK, delegates = true)

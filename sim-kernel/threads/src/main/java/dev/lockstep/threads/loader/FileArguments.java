@@ -43,6 +43,7 @@ public final class FileArguments {
             case "java/util/Formatter" -> converted(method, call, Bytecode.call(FileArguments.class, "output"), 3);
             case "javax/xml/transform/stream/StreamSource" ->
                 converted(method, call, Bytecode.call(XmlFiles.class, takesFile ? "systemIdOf" : "absolute"), 1);
+            case "org/xml/sax/InputSource" -> converted(method, call, Bytecode.call(XmlFiles.class, "absolute"), 1);
             default -> null;
         };
     }
