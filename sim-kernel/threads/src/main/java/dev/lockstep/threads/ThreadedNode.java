@@ -9,6 +9,7 @@ import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
+import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.files.MappedFiles;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.SystemProperties;
@@ -130,7 +131,9 @@ final class ThreadedNode implements NodeWrapper {
                     port::report);
             toGuest = Boundary.toGuest(incarnation.loader());
             context.hostServices().onExit(new Exit(lease));
-            incarnation.provide(SystemProperties.class, new SystemProperties(program.properties()));
+            incarnation.provide(
+                    SystemProperties.class,
+                    new SystemProperties(ClassPathFiles.addProperty(incarnation, program.properties())));
             tcp = Tcp.install(
                     incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);
@@ -245,6 +248,7 @@ final class ThreadedNode implements NodeWrapper {
             public void run() {
                 port.writeAtExit(mappings::collect);
                 incarnation.kill();
+                NodeFiles.release(incarnation);
                 lease.release();
             }
         }

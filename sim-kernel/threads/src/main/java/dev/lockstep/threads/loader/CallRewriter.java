@@ -97,7 +97,8 @@ final class CallRewriter {
             return null;
         }
         String owner = Type.getInternalName(declarer);
-        InsnList adapted = CallAdapters.adapt(method, owner, call);
+        InsnList withFile = path.settings().hasCompleteJdk() ? FileArguments.adapt(method, owner, call) : null;
+        InsnList adapted = withFile != null ? withFile : CallAdapters.adapt(method, owner, call);
         String rejection = adapted == null ? rejectionOf(owner, call) : null;
         return rejection == null
                 ? adapted

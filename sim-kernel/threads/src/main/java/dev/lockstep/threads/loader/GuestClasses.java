@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import com.google.common.io.Resources;
+import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -20,6 +21,7 @@ import org.objectweb.asm.tree.ClassNode;
 public final class GuestClasses {
     private final ClassLoader source;
     private final ClassPath path;
+    final @Nullable ClassPathFiles files;
     private final Map<String, Optional<byte[]>> rewritten = new ConcurrentHashMap<>();
     private final AtomicInteger staticsIds = new AtomicInteger();
 
@@ -27,6 +29,7 @@ public final class GuestClasses {
     public GuestClasses(ClassLoader source, LoadSettings settings) {
         this.source = source;
         path = new ClassPath(source, settings);
+        files = settings.hasCompleteJdk() ? ClassPathEntries.mount(source) : null;
     }
 
     /** Returns the classes of the given jars, followed by the user's code; see {@link JarsFirstLoader}. */

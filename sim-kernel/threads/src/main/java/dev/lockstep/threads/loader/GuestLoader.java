@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -18,7 +19,7 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the rewritten classes for one {@link GuestRuntime}. JDK and Lockstep classes come from the host. */
-public final class GuestLoader extends ClassLoader {
+public final class GuestLoader extends ClassLoader implements ClassPathFiles.Owner {
     private final GuestClasses classes;
     private final GuestRuntime runtime = new GuestRuntime(this);
 
@@ -100,7 +101,7 @@ public final class GuestLoader extends ClassLoader {
 
     /** Returns the main attributes of the class's jar manifest, which are empty if there is no jar or no manifest. */
     private Attributes manifestOf(String className) {
-        URL file = getResource(className.replace('.', '/') + ".class");
+        URL file = classes.source().getResource(className.replace('.', '/') + ".class");
         try {
             if (file == null || !(file.openConnection() instanceof JarURLConnection connection)) {
                 return new Attributes();
@@ -116,18 +117,23 @@ public final class GuestLoader extends ClassLoader {
     }
 
     @Override
+    public @Nullable ClassPathFiles classPathFiles() {
+        return classes.files;
+    }
+
+    @Override
     public @Nullable URL getResource(String name) {
-        return classes.source().getResource(name);
+        return classes.files == null ? classes.source().getResource(name) : classes.files.resource(name);
     }
 
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
-        return classes.source().getResourceAsStream(name);
+        return classes.files == null ? classes.source().getResourceAsStream(name) : classes.files.openResource(name);
     }
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
-        return classes.source().getResources(name);
+        return classes.files == null ? classes.source().getResources(name) : classes.files.resources(name);
     }
 
     @Override
