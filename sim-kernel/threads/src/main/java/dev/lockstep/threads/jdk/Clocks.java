@@ -1,5 +1,7 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.random.Mix;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.text.DateFormatSymbols;
@@ -15,17 +17,25 @@ import java.util.GregorianCalendar;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The node's clocks, with their offset, drift and steps. The time zone is UTC. */
 public final class Clocks {
     /** An arbitrary nonzero origin for {@code nanoTime}, because libraries use 0 to mean "not set". */
     private static final long NANO_TIME_ORIGIN = 1_000_000_000_000L;
 
+    private static final long MAX_UPTIME_NANOS = TimeUnit.DAYS.toNanos(100);
+
     private Clocks() {}
 
+    /** The origin differs between incarnations, so that comparing the readings of two processes fails as it would on real machines. */
     @Replaces(System.class)
     public static long nanoTime() {
-        return polled().scheduler().nowNanos() + NANO_TIME_ORIGIN;
+        Incarnation incarnation = polled();
+        long uptimeNanos = RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision())
+                ? Math.floorMod(Mix.mix(incarnation.hashSalt(), NANO_TIME_ORIGIN), MAX_UPTIME_NANOS)
+                : 0;
+        return incarnation.scheduler().nowNanos() + NANO_TIME_ORIGIN + uptimeNanos;
     }
 
     @Replaces(System.class)
@@ -90,6 +100,11 @@ public final class Clocks {
         return date.getClass() == Date.class
                 ? new GuestDateFormat("EEE MMM dd HH:mm:ss zzz yyyy").format(date)
                 : date.toString();
+    }
+
+    /** Returns the time for an object that the JDK creates. This is no poll of the clock. */
+    static long epochMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
     }
 
     private static Incarnation polled() {
@@ -181,6 +196,25 @@ public final class Clocks {
         @Override
         public Instant instant() {
             return now();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return this == other
+                    || (other instanceof NodeClock clock
+                            && zone.equals(clock.zone)
+                            && RuntimeFeature.COMPLETE_JDK.isIn(
+                                    Incarnation.current().revision()));
+        }
+
+        @Override
+        public int hashCode() {
+            return zone.hashCode() + 1;
+        }
+
+        @Override
+        public String toString() {
+            return "SystemClock[" + zone + "]";
         }
     }
 }

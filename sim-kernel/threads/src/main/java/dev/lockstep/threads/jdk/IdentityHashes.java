@@ -1,12 +1,10 @@
 package dev.lockstep.threads.jdk;
 
 import com.google.common.collect.MapMaker;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.random.Mix;
 import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -22,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * instances of that class were hashed before it.
  */
 public final class IdentityHashes {
-    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+    private static final ClassValue<Hashing> HASHINGS = new ClassValue<>() {
         @Override
-        protected Kind computeValue(Class<?> type) {
-            return Kind.of(type);
+        protected Hashing computeValue(Class<?> type) {
+            Implementation method = Implementation.of(type, "hashCode", int.class);
+            return new Hashing(Kind.of(type, method), method.declarer());
         }
     };
 
@@ -35,9 +34,14 @@ public final class IdentityHashes {
 
     private IdentityHashes() {}
 
-    /** How the instances of a class are hashed. */
+    /** How the instances of a class are hashed, and which class declares their {@code hashCode}. */
+    private record Hashing(Kind kind, Class<?> declarer) {}
+
     private enum Kind {
         OWN,
+        /** The rewriter has added a method that caches an identity hash. */
+        ADDED,
+        COMPOSITE,
         IDENTITY,
         LIST,
         SET,
@@ -45,13 +49,16 @@ public final class IdentityHashes {
         ENTRY,
         OPTIONAL;
 
-        static Kind of(Class<?> type) {
-            Class<?> declarer = declarerOfHashCode(type);
+        static Kind of(Class<?> type, Implementation method) {
+            Class<?> declarer = method.declarer();
             if (declarer == Object.class || declarer == Enum.class) {
                 return IDENTITY;
             }
+            if (CompositeHashes.covers(declarer)) {
+                return COMPOSITE;
+            }
             if (declarer.getClassLoader() != null) {
-                return OWN;
+                return method.isAdded() ? ADDED : OWN;
             }
             if (List.class.isAssignableFrom(type)) {
                 return LIST;
@@ -66,30 +73,6 @@ public final class IdentityHashes {
                 return ENTRY;
             }
             return type == Optional.class ? OPTIONAL : OWN;
-        }
-
-        /**
-         * Finds the class that declares {@code hashCode}. Avoids {@code getMethod} on guest classes, because it loads
-         * the types of all public methods, which may include missing optional dependencies.
-         */
-        private static Class<?> declarerOfHashCode(Class<?> type) {
-            if (type.isArray()) {
-                return Object.class;
-            }
-            if (Enum.class.isAssignableFrom(type)) {
-                return Enum.class;
-            }
-            try {
-                if (type.getClassLoader() == null || type.getModule().isNamed()) {
-                    return type.getMethod("hashCode").getDeclaringClass();
-                }
-                MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-                return JdkInternals.privilegedLookup()
-                        .revealDirect(lookup.findVirtual(type, "hashCode", MethodType.methodType(int.class)))
-                        .getDeclaringClass();
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("no hashCode in " + type, e);
-            }
         }
     }
 
@@ -120,6 +103,9 @@ public final class IdentityHashes {
         if (object instanceof Class<?> type && !type.isHidden() && !Proxy.isProxyClass(type)) {
             return salted(type.getName().hashCode()) & Integer.MAX_VALUE;
         }
+        if (HASHINGS.get(object.getClass()).kind == Kind.ADDED && isComplete()) {
+            return object.hashCode();
+        }
         return ofIncarnation().assigned.computeIfAbsent(object, IdentityHashes::next);
     }
 
@@ -132,8 +118,15 @@ public final class IdentityHashes {
         if (object instanceof String || object instanceof Long || object instanceof Integer) {
             return object.hashCode();
         }
-        return switch (KINDS.get(object.getClass())) {
-            case OWN -> object.hashCode();
+        return inherited(object, object.getClass());
+    }
+
+    /** Returns the result of the {@code hashCode} method that {@code type} has, which {@link #isComputed} unless it is the object's class. */
+    public static int inherited(Object object, Class<?> type) {
+        Hashing hashing = HASHINGS.get(type);
+        return switch (hashing.kind) {
+            case OWN, ADDED -> object.hashCode();
+            case COMPOSITE -> isComplete() ? CompositeHashes.of(object, hashing.declarer) : object.hashCode();
             case IDENTITY -> identityHashCode(object);
             case LIST -> hash(((List<?>) object).toArray());
             case SET -> sum((Set<?>) object);
@@ -141,6 +134,16 @@ public final class IdentityHashes {
             case ENTRY -> orZero(((Map.Entry<?, ?>) object).getKey()) ^ orZero(((Map.Entry<?, ?>) object).getValue());
             case OPTIONAL -> orZero(((Optional<?>) object).orElse(null));
         };
+    }
+
+    /** Returns whether the {@code hashCode} method of a class would use real identity hashes, and so is not called. */
+    public static boolean isComputed(Class<?> type) {
+        Kind kind = HASHINGS.get(type).kind;
+        return kind != Kind.OWN && kind != Kind.ADDED;
+    }
+
+    private static boolean isComplete() {
+        return RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision());
     }
 
     @Replaces(Objects.class)

@@ -7,7 +7,9 @@ import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.text.MessageFormat;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -29,7 +31,22 @@ import org.jspecify.annotations.Nullable;
 public final class JdkLoggers {
     private static final Pattern PARAMETER = Pattern.compile("\\{\\d");
 
+    private final Map<String, Logger> byName = new HashMap<>();
+
     private JdkLoggers() {}
+
+    /** Earlier revisions create a logger for each call. */
+    private static Logger named(String name) {
+        Incarnation incarnation = Incarnation.current();
+        if (!RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision())) {
+            return new JulLogger(name);
+        }
+        return incarnation.service(JdkLoggers.class, JdkLoggers::new).byName.computeIfAbsent(name, key -> {
+            Logger logger = new JulLogger(name);
+            logger.setLevel("".equals(name) ? Level.INFO : null);
+            return logger;
+        });
+    }
 
     private static boolean usesJvmLoggers() {
         return !RuntimeFeature.ISOLATED_LOGGERS.isIn(Incarnation.current().revision());
@@ -37,22 +54,22 @@ public final class JdkLoggers {
 
     @Replaces(Logger.class)
     public static Logger getLogger(String name) {
-        return new JulLogger(name);
+        return named(name);
     }
 
     @Replaces(Logger.class)
     public static Logger getLogger(String name, @Nullable String bundle) {
-        return usesJvmLoggers() ? Logger.getLogger(name, bundle) : new JulLogger(name);
+        return usesJvmLoggers() ? Logger.getLogger(name, bundle) : named(name);
     }
 
     @Replaces(value = LogManager.class, delegates = true)
     public static @Nullable Logger getLogger(LogManager manager, String name) {
-        return usesJvmLoggers() ? manager.getLogger(name) : new JulLogger(name);
+        return usesJvmLoggers() ? manager.getLogger(name) : named(name);
     }
 
     @Replaces(Logger.class)
     public static Logger getGlobal() {
-        return usesJvmLoggers() ? Logger.getGlobal() : new JulLogger(Logger.GLOBAL_LOGGER_NAME);
+        return usesJvmLoggers() ? Logger.getGlobal() : named(Logger.GLOBAL_LOGGER_NAME);
     }
 
     @Replaces(Logger.class)
@@ -183,7 +200,7 @@ public final class JdkLoggers {
         @Override
         public @Nullable Logger getParent() {
             if (root == null && !"".equals(getName()) && !usesJvmLoggers()) {
-                root = new JulLogger("");
+                root = named("");
             }
             return root;
         }
@@ -218,7 +235,8 @@ public final class JdkLoggers {
                 return format;
             }
             try {
-                return new MessageFormat(format, Locale.US).format(parameters);
+                return new MessageFormat(format, Locale.US)
+                        .format(Texts.areReplaced() ? Texts.arguments(parameters) : parameters);
             } catch (RuntimeException malformed) {
                 return format;
             }

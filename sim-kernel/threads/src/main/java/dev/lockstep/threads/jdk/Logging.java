@@ -1,6 +1,7 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -52,8 +53,23 @@ public final class Logging {
     }
 
     @Replaces(value = Throwable.class, delegates = true)
+    @SuppressWarnings("ReferenceEquality") // whether the guest has replaced the stream
     public static void printStackTrace(Throwable thrown) {
-        log(LogLine.Level.WARN, "stderr", "", thrown);
+        Console console = console();
+        if (console.err == console.initialErr
+                || !RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
+            log(LogLine.Level.WARN, "stderr", "", thrown);
+            return;
+        }
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            console.err.println((depth > 0 ? "Caused by: " : "") + cause);
+            for (StackTraceElement frame : CallSites.ofGuest(cause.getStackTrace())) {
+                console.err.println("\tat " + frame);
+            }
+            cause = cause.getCause();
+        }
+        List.copyOf(console.exceptionListeners).forEach(listener -> listener.accept(thrown));
     }
 
     /** Adds a listener for the exceptions that the current incarnation logs. */
@@ -98,8 +114,9 @@ public final class Logging {
 
     private static final class Console {
         private final List<Consumer<Throwable>> exceptionListeners = new ArrayList<>();
+        private final PrintStream initialErr = stream(LogLine.Level.WARN, "stderr", Logging::log);
         private PrintStream out = stream(LogLine.Level.INFO, "stdout", Logging::log);
-        private PrintStream err = stream(LogLine.Level.WARN, "stderr", Logging::log);
+        private PrintStream err = initialErr;
     }
 
     private static final class Lines extends OutputStream {

@@ -91,8 +91,21 @@ public final class Randomness {
         private static final long serialVersionUID = 1L;
         private static final GuestThreadLocalRandom INSTANCE = new GuestThreadLocalRandom();
 
+        /** False while the constructor of {@code Random} sets the seed. */
+        private final boolean isConstructed;
+
         private GuestThreadLocalRandom() {
             super(0);
+            isConstructed = true;
+        }
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+        public void setSeed(long seed) {
+            if (isConstructed
+                    && RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
+                throw new UnsupportedOperationException();
+            }
         }
 
         public static GuestThreadLocalRandom current() {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -31,6 +32,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** Helpers for building ASM instructions. */
 final class Bytecode {
+    private static final Map<List<Object>, MethodInsnNode> CALLS = new ConcurrentHashMap<>();
+
     private Bytecode() {}
 
     static InsnList list(AbstractInsnNode... instructions) {
@@ -45,6 +48,10 @@ final class Bytecode {
 
     /** Returns a call to the only static method with the given name. */
     static MethodInsnNode call(Class<?> owner, String name) {
+        return (MethodInsnNode) copy(CALLS.computeIfAbsent(List.of(owner, name), key -> findCall(owner, name)));
+    }
+
+    private static MethodInsnNode findCall(Class<?> owner, String name) {
         Method method = Arrays.stream(owner.getDeclaredMethods())
                 .filter(candidate -> candidate.getName().equals(name) && Modifier.isStatic(candidate.getModifiers()))
                 .collect(MoreCollectors.onlyElement());

@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
@@ -12,7 +13,6 @@ import static org.objectweb.asm.Opcodes.H_INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.H_INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.H_INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.H_NEWINVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
@@ -26,6 +26,7 @@ import static org.objectweb.asm.Opcodes.SWAP;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.Logging;
+import dev.lockstep.threads.jdk.StandardStreams;
 import dev.lockstep.threads.scheduler.CallSites;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -62,23 +63,38 @@ final class CallRewriter {
             if (instruction instanceof MethodInsnNode call) {
                 replacement = replacementOf(method, call);
             } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
-                replacement = replacementOf(dynamic);
+                replacement = replacementOf(method, dynamic);
             } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == NEW) {
                 creation.desc = path.substitutions().subclassFor(creation.desc);
-            } else if (instruction instanceof FieldInsnNode field
-                    && field.owner.equals("java/lang/System")
-                    && !field.name.equals("in")) {
-                replacement = Bytecode.list(Bytecode.call(Logging.class, field.name));
+            } else if (instruction instanceof FieldInsnNode field && field.owner.equals("java/lang/System")) {
+                replacement = standardStream(field.name);
             }
             if (replacement != null) {
                 method.instructions.insertBefore(instruction, replacement);
                 method.instructions.remove(instruction);
             }
         }
+        if (path.settings().hasCompleteJdk()) {
+            CallFilters.filterParameters(method);
+        }
+    }
+
+    private @Nullable InsnList standardStream(String name) {
+        if (!name.equals("in")) {
+            return Bytecode.list(Bytecode.call(Logging.class, name));
+        }
+        return path.settings().hasCompleteJdk() ? Bytecode.list(Bytecode.call(StandardStreams.class, name)) : null;
     }
 
     /** Returns the code that replaces a call, or null to leave the call unchanged. */
     private @Nullable InsnList replacementOf(MethodNode method, MethodInsnNode call) {
+        InsnList replacement = unfilteredReplacementOf(method, call);
+        return path.settings().hasCompleteJdk()
+                ? new CallFilters(method, call, replacement, path).apply()
+                : replacement;
+    }
+
+    private @Nullable InsnList unfilteredReplacementOf(MethodNode method, MethodInsnNode call) {
         InsnList substituted = call.name.equals("<init>") ? construction(call) : redirection(call);
         if (substituted != null) {
             return substituted;
@@ -195,7 +211,7 @@ final class CallRewriter {
         }
     }
 
-    private @Nullable InsnList replacementOf(InvokeDynamicInsnNode dynamic) {
+    private @Nullable InsnList replacementOf(MethodNode method, InvokeDynamicInsnNode dynamic) {
         if (dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods") && dynamic.name.equals("hashCode")) {
             return recordHash(dynamic);
         }
@@ -208,7 +224,7 @@ final class CallRewriter {
                         H_INVOKESTATIC, type.name, bridge.name, bridge.desc, (type.access & ACC_INTERFACE) != 0);
             }
         }
-        return null;
+        return path.settings().hasCompleteJdk() ? DynamicTexts.replacementOf(method, dynamic) : null;
     }
 
     /**
@@ -258,7 +274,23 @@ final class CallRewriter {
         if (target.getTag() == H_INVOKESPECIAL || replacementOf(new MethodNode(), call) == null) {
             return null;
         }
-        boolean isConstructor = target.getTag() == H_NEWINVOKESPECIAL;
+        return bridgeTo(call, CallSites.BRIDGE + type.methods.size(), captured);
+    }
+
+    /** Returns a public static method that makes the call, which is not rewritten yet. Returns null if the call needs no rewriting. */
+    @Nullable
+    MethodNode publicBridgeTo(MethodInsnNode call) {
+        if (replacementOf(new MethodNode(), call) == null) {
+            return null;
+        }
+        MethodNode bridge = bridgeTo(call, CallSites.BRIDGE);
+        bridge.access = ACC_PUBLIC | ACC_STATIC | ACC_SYNTHETIC;
+        return bridge;
+    }
+
+    private static MethodNode bridgeTo(MethodInsnNode call, String name, Type... captured) {
+        int opcode = call.getOpcode();
+        boolean isConstructor = call.name.equals("<init>");
         List<Type> parameters = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));
         if (opcode != INVOKESTATIC && !isConstructor) {
             parameters.add(0, captured.length > 0 ? captured[0] : Type.getObjectType(call.owner));
@@ -266,7 +298,7 @@ final class CallRewriter {
         Type result = isConstructor ? Type.getObjectType(call.owner) : Type.getReturnType(call.desc);
         MethodNode bridge = new MethodNode(
                 ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
-                CallSites.BRIDGE + type.methods.size(),
+                name,
                 Type.getMethodDescriptor(result, parameters.toArray(Type[]::new)),
                 null,
                 null);
