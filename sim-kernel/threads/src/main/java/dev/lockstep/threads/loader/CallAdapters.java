@@ -19,6 +19,7 @@ import dev.lockstep.threads.security.Algorithms;
 import dev.lockstep.threads.security.DefaultRandomness;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -56,6 +57,18 @@ final class CallAdapters {
             Pattern.compile(
                             "java/lang/String\\.(getBytes\\(\\)\\[B|<init>\\(\\[B(II)?\\)V)|java/io/\\w+putStream(Reader|Writer)\\.<init>\\(L[\\w/]+;\\)V"),
                     Bytecode.call(SystemProperties.class, "defaultCharset"));
+
+    /** The names of the methods in {@link #DEFAULT_ARGUMENTS}, so that other calls are not matched against its patterns. */
+    private static final Set<String> WITH_DEFAULT_ARGUMENTS = Set.of(
+            "<init>",
+            "now",
+            "newEncapsulator",
+            "init",
+            "initialize",
+            "initSign",
+            "toLowerCase",
+            "toUpperCase",
+            "getBytes");
 
     private CallAdapters() {}
 
@@ -107,6 +120,10 @@ final class CallAdapters {
         if (call.desc.contains("Ljava/security/SecureRandom;)")) {
             return Bytecode.list(Bytecode.call(DefaultRandomness.class, "orSeeded"), Bytecode.copy(call));
         }
+        return WITH_DEFAULT_ARGUMENTS.contains(call.name) ? withDefaultArgument(owner, call) : null;
+    }
+
+    private static @Nullable InsnList withDefaultArgument(String owner, MethodInsnNode call) {
         String member = owner + "." + call.name + call.desc;
         for (Map.Entry<Pattern, MethodInsnNode> entry : DEFAULT_ARGUMENTS.entrySet()) {
             if (entry.getKey().matcher(member).matches()) {

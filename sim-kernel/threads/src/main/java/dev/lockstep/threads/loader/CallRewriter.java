@@ -132,7 +132,8 @@ final class CallRewriter {
         String rejection = RejectedCalls.describe(owner, call.name, call.desc);
         boolean isDeclaredByJdk = owner.equals(call.owner)
                 && !owner.equals(ClassNames.OBJECT)
-                && !owner.matches("java/lang/invoke/(Var|Method)Handle");
+                && !owner.equals("java/lang/invoke/VarHandle")
+                && !owner.equals("java/lang/invoke/MethodHandle");
         if (rejection == null
                 && isDeclaredByJdk
                 && (call.desc.contains("L" + ClassNames.COPY_PREFIX) || call.desc.contains("Ldev/lockstep/threads/"))) {
