@@ -206,7 +206,7 @@ class FailuresTest {
                 case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "loader" -> new URLClassLoader(new URL[0]).close();
-                case "missing" -> Thread.dumpStack();
+                case "missing" -> Thread.currentThread().getThreadGroup().list();
                 case "loop" -> {
                     while (how != null) {
                         Thread.onSpinWait();
@@ -230,7 +230,7 @@ class FailuresTest {
         "threads, has more than 5000 threads",
         "loader, defines classes at run time",
         "process, starts a process",
-        "missing, does not implement 'void Thread.dumpStack()'"
+        "missing, does not implement 'void ThreadGroup.list()'"
     })
     void whatCannotBeSimulatedIsNamedWithItsCallSiteEvenIfTheGuestCatchesEverything(String how, String reason) {
         GuestProgram program = GuestProgram.of(Misbehaves.class, how);

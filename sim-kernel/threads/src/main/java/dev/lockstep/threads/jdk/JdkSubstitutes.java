@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.threads.jdk.rewritten.ConcurrentGroups;
 import dev.lockstep.threads.jdk.rewritten.GuestCollections;
 import dev.lockstep.threads.scheduler.DirectBuffers;
 import dev.lockstep.threads.scheduler.GuestLockSupport;
@@ -19,7 +20,12 @@ public final class JdkSubstitutes {
             GuestLockSupport.class,
             Waiting.class,
             Clocks.class,
+            CurrentTime.class,
+            Cookies.class,
+            ConcurrentGroups.class,
             Randomness.class,
+            Generators.class,
+            StandardStreams.class,
             IdentityHashes.class,
             NativeCode.class,
             References.class,

@@ -99,6 +99,7 @@ public final class Slf4jLoggers implements InvocationHandler {
 
     private static String describe(@Nullable Object value) {
         try {
+            value = Texts.areReplaced() ? Texts.deepArguments(new Object[] {value})[0] : value;
             if (value != null && value.getClass().isArray()) {
                 String nested = Arrays.deepToString(new Object[] {value});
                 return nested.substring(1, nested.length() - 1);

@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.threads.jdk.Texts;
 import dev.lockstep.threads.scheduler.ClassStatics;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Races;
@@ -74,6 +75,7 @@ public final class Hooks {
     /** Called at the start of each exception handler. */
     public static void caught(Throwable thrown) {
         RUNTIME.incarnation().caught(thrown);
+        Texts.removeHashes(thrown);
     }
 
     /**

@@ -2,6 +2,9 @@ package dev.lockstep.threads.scheduler;
 
 import com.google.common.math.LongMath;
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.random.Mix;
 import dev.lockstep.threads.substitution.Replaces;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +162,7 @@ public class GuestThread implements Runnable {
         this.group = group == null ? parent.group : group;
         this.task = task;
         this.name = Objects.requireNonNull(name, "name cannot be null");
-        priority = parent.priority;
+        priority = isComplete() ? Math.min(parent.priority, this.group.getMaxPriority()) : parent.priority;
         isDaemon = parent.isDaemon;
         contextLoader = parent.contextLoader;
         if (inheritsLocals) {
@@ -236,6 +239,15 @@ public class GuestThread implements Runnable {
 
     public static boolean interrupted() {
         return currentThread().takeInterrupt();
+    }
+
+    public static void dumpStack() {
+        Incarnation.current()
+                .emit(new LogLine(
+                        LogLine.Level.WARN,
+                        "stderr",
+                        currentThread().name,
+                        "java.lang.Exception: Stack trace" + CallSites.format(new Throwable().getStackTrace())));
     }
 
     public static boolean holdsLock(Object monitor) {
@@ -353,6 +365,9 @@ public class GuestThread implements Runnable {
     }
 
     public final void setDaemon(boolean isDaemon) {
+        if (isAlive() && isComplete()) {
+            throw new IllegalThreadStateException();
+        }
         this.isDaemon = isDaemon;
     }
 
@@ -361,7 +376,10 @@ public class GuestThread implements Runnable {
     }
 
     public final void setPriority(int priority) {
-        this.priority = priority;
+        if (isComplete() && (priority < MIN_PRIORITY || priority > MAX_PRIORITY)) {
+            throw new IllegalArgumentException("priority out of range: " + priority);
+        }
+        this.priority = isComplete() ? Math.min(priority, group.getMaxPriority()) : priority;
     }
 
     public final GuestThreadGroup getThreadGroup() {
@@ -391,7 +409,11 @@ public class GuestThread implements Runnable {
 
     @Override
     public int hashCode() {
-        return Long.hashCode(id);
+        return isComplete() ? (int) Mix.mix(incarnation.hashSalt(), id) & Integer.MAX_VALUE : Long.hashCode(id);
+    }
+
+    private boolean isComplete() {
+        return RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision());
     }
 
     @Override
