@@ -9,8 +9,6 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.scheduler.JdkInternals;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.Pipe;
 import java.time.Duration;
@@ -205,7 +203,6 @@ class FailuresTest {
                 case "reflection" -> Pipe.class.getMethod("open").invoke(null);
                 case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
-                case "loader" -> new URLClassLoader(new URL[0]).close();
                 case "missing" -> Thread.dumpStack();
                 case "loop" -> {
                     while (how != null) {
@@ -228,7 +225,6 @@ class FailuresTest {
         "channel, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
         "reflection, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
         "threads, has more than 5000 threads",
-        "loader, defines classes at run time",
         "process, starts a process",
         "missing, does not implement 'void Thread.dumpStack()'"
     })

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,20 +27,45 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Reads guest classes with their types renamed, and resolves their hierarchy without loading them. Thread-safe. */
-final class ClassPath {
+class ClassPath {
     private static final int CLASS_FILE_MAGIC = 0xCAFEBABE;
     private static final int RELEASE_TO_MAJOR_VERSION = 44;
+
+    /** The number of cached names above which those of absent classes are forgotten. Generators invent new names in every run. */
+    private static final int MAX_CACHED_NAMES = 100_000;
 
     private final ClassLoader source;
     private final LoadSettings settings;
     private final Substitutions substitutions;
-    private final Map<String, Optional<ClassNode>> outlines = new ConcurrentHashMap<>();
-    private final Map<String, Optional<Class<?>>> hostClasses = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ClassNode>> outlines;
+    private final Map<String, Optional<Class<?>>> hostClasses;
+    private final Map<String, Boolean> statelessEnums;
 
     ClassPath(ClassLoader source, LoadSettings settings) {
         this.source = source;
         this.settings = settings;
         substitutions = Substitutions.of(settings);
+        outlines = new ConcurrentHashMap<>();
+        hostClasses = new ConcurrentHashMap<>();
+        statelessEnums = new ConcurrentHashMap<>();
+    }
+
+    /** Creates a view of another path. */
+    ClassPath(ClassPath other) {
+        source = other.source;
+        settings = other.settings;
+        substitutions = other.substitutions;
+        outlines = other.outlines;
+        hostClasses = other.hostClasses;
+        statelessEnums = other.statelessEnums;
+    }
+
+    /** Bounds the memory for the names of classes that are not on this path. */
+    void boundMisses() {
+        if (hostClasses.size() > MAX_CACHED_NAMES) {
+            hostClasses.values().removeIf(Optional::isEmpty);
+            outlines.values().removeIf(Optional::isEmpty);
+        }
     }
 
     LoadSettings settings() {
@@ -88,14 +114,19 @@ final class ClassPath {
     /** Returns whether each incarnation has its own copy of the class's static fields. */
     boolean hasOwnStatics(String name) {
         ClassNode type = outline(name);
-        if (type == null || (type.access & ACC_ANNOTATION) != 0) {
+        if (type == null) {
             return false;
+        }
+        if ((type.access & ACC_ANNOTATION) != 0) {
+            return settings.hasCompleteJdk() && declares(type, "<clinit>", "()V");
         }
         if (ClassNames.isCopy(name)) {
             return ClassNames.isStatefulCopy(name);
         }
         if ((type.access & ACC_ENUM) != 0) {
-            return type.superName.equals("java/lang/Enum") ? !isStateless(type) : hasOwnStatics(type.superName);
+            return type.superName.equals("java/lang/Enum")
+                    ? !statelessEnums.computeIfAbsent(name, key -> isStateless(type))
+                    : hasOwnStatics(type.superName);
         }
         return true;
     }
@@ -166,6 +197,24 @@ final class ClassPath {
         return host != null && parent != null && parent.isAssignableFrom(host);
     }
 
+    /** Returns the class of some constant of an enum that has a body, or null if none has. */
+    @Nullable
+    String anyConstantBodyOf(String name) {
+        return Stream.ofNullable(outline(name))
+                .flatMap(this::constantBodiesOf)
+                .map(body -> body.name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the Java release that a class file was compiled for, or 0 if the bytes are no class file. */
+    static int releaseOf(byte[] bytes) {
+        ByteBuffer header = ByteBuffer.wrap(bytes);
+        return bytes.length >= 8 && header.getInt(0) == CLASS_FILE_MAGIC
+                ? header.getChar(6) - RELEASE_TO_MAJOR_VERSION
+                : 0;
+    }
+
     static boolean declares(ClassNode type, String name, String descriptor) {
         return type.methods.stream().anyMatch(method -> method.name.equals(name) && method.desc.equals(descriptor));
     }
@@ -183,19 +232,30 @@ final class ClassPath {
     }
 
     /**
-     * Returns whether an enum has no mutable state. All incarnations can share the constants of such an enum, which
+     * Returns whether an enum has no mutable state, and the same constants in every incarnation. All incarnations can share those, which
      * keeps them identical to the constants in annotations.
      */
     private boolean isStateless(ClassNode type) {
-        Stream<FieldNode> ofConstantBodies = type.innerClasses.stream()
-                .map(inner -> outline(inner.name))
-                .filter(inner -> inner != null && inner.superName.equals(type.name))
-                .flatMap(inner -> inner.fields.stream());
-        return Stream.concat(type.fields.stream(), ofConstantBodies)
+        List<ClassNode> parts =
+                Stream.concat(Stream.of(type), constantBodiesOf(type)).toList();
+        boolean hasOnlyConstants = parts.stream()
+                .flatMap(part -> part.fields.stream())
                 .allMatch(field -> (field.access & (ACC_ENUM | ACC_SYNTHETIC)) != 0
                         || ((field.access & ACC_FINAL) != 0
                                 && !isMoved(field)
                                 && (field.desc.length() == 1 || field.desc.equals("Ljava/lang/String;"))));
+        return hasOnlyConstants
+                && (!settings.hasCompleteJdk()
+                        || EnumInitializers.areConstant(parts.stream()
+                                .map(part -> read(part.name, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES))
+                                .filter(Objects::nonNull)
+                                .toList()));
+    }
+
+    private Stream<ClassNode> constantBodiesOf(ClassNode type) {
+        return type.innerClasses.stream()
+                .map(inner -> outline(inner.name))
+                .filter(inner -> inner != null && inner.superName.equals(type.name));
     }
 
     private @Nullable ClassNode read(String name, int flags) {
@@ -221,8 +281,7 @@ final class ClassPath {
         try {
             return new ClassReader(bytes);
         } catch (IllegalArgumentException e) {
-            ByteBuffer header = ByteBuffer.wrap(bytes);
-            int release = header.getInt(0) == CLASS_FILE_MAGIC ? header.getChar(6) - RELEASE_TO_MAJOR_VERSION : 0;
+            int release = releaseOf(bytes);
             int running = Runtime.version().feature();
             throw release > running
                     ? new IllegalArgumentException(

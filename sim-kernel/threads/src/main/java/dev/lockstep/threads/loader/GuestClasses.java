@@ -1,5 +1,7 @@
 package dev.lockstep.threads.loader;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.io.Resources;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
@@ -8,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -18,15 +19,21 @@ import org.objectweb.asm.tree.ClassNode;
 
 /** The rewritten bytecode of the classes visible to one host class loader. The loaders of all workers share it. */
 public final class GuestClasses {
+    private static final int MAX_ABSENT_NAMES = 10_000;
+
     private final ClassLoader source;
     private final ClassPath path;
-    private final Map<String, Optional<byte[]>> rewritten = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> rewritten = new ConcurrentHashMap<>();
+    private final Cache<String, Boolean> absent =
+            CacheBuilder.newBuilder().maximumSize(MAX_ABSENT_NAMES).build();
     private final AtomicInteger staticsIds = new AtomicInteger();
+    private final Definitions definitions;
 
     /** Creates an instance that reads class files from the given loader's resources. */
     public GuestClasses(ClassLoader source, LoadSettings settings) {
         this.source = source;
         path = new ClassPath(source, settings);
+        definitions = new Definitions(path, staticsIds::getAndIncrement);
     }
 
     /** Returns the classes of the given jars, followed by the user's code; see {@link JarsFirstLoader}. */
@@ -53,11 +60,23 @@ public final class GuestClasses {
         return path;
     }
 
+    Definitions definitions() {
+        return definitions;
+    }
+
+    static byte[] toBytes(ClassNode type) {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
     /** Returns the rewritten bytecode of a class, or null if there is no such class. */
     byte @Nullable [] bytesOf(String name) {
-        return rewritten
-                .computeIfAbsent(name, key -> Optional.ofNullable(generate(key)))
-                .orElse(null);
+        byte[] bytes = rewritten.computeIfAbsent(name, this::generate);
+        if (bytes == null) {
+            path.boundMisses();
+        }
+        return bytes;
     }
 
     private byte @Nullable [] generate(String name) {
@@ -66,12 +85,7 @@ public final class GuestClasses {
                 return Resources.toByteArray(Resources.getResource(Hooks.class, "Hooks.class"));
             }
             ClassNode type = name.endsWith(CallSites.STATICS_SUFFIX) ? generateStatics(name) : rewrite(name);
-            if (type == null) {
-                return null;
-            }
-            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-            type.accept(writer);
-            return writer.toByteArray();
+            return type == null ? null : toBytes(type);
         } catch (IOException | RuntimeException e) {
             throw Incarnation.current()
                     .reject("the class " + name.replace('/', '.') + " cannot be rewritten (" + e + ")");
@@ -84,9 +98,16 @@ public final class GuestClasses {
     }
 
     private @Nullable ClassNode rewrite(String name) {
-        ClassNode type = path.read(name);
-        if (type != null) {
-            new ClassRewriter(type, path).rewrite();
+        ClassNode type = absent.getIfPresent(name) == null ? path.read(name) : null;
+        if (type == null) {
+            absent.put(name, true);
+            return null;
+        }
+        new ClassRewriter(type, path).rewrite();
+        if (path.settings().hasCompleteJdk()) {
+            LoaderRewriter.rewrite(type, path);
+            EnumRewriter.rewrite(type, path);
+            EnumRewriter.rewriteUses(type, path);
         }
         return type;
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class GuestLoader extends ClassLoader {
     private final GuestClasses classes;
     private final GuestRuntime runtime = new GuestRuntime(this);
+    private final SharedDefinitions definitions = new SharedDefinitions(this);
 
     GuestLoader(GuestClasses classes) {
         super(ClassLoader.getPlatformClassLoader());
@@ -53,7 +54,21 @@ public final class GuestLoader extends ClassLoader {
 
     /** Returns the class path of the calling guest thread. */
     static ClassPath currentPath() {
-        return ((GuestLoader) Incarnation.current().loader()).classes.path();
+        return current().classes.path();
+    }
+
+    /** Returns the loader of the calling guest thread's class path. */
+    static GuestLoader current() {
+        return (GuestLoader) Incarnation.current().loader();
+    }
+
+    SharedDefinitions definitions() {
+        return definitions;
+    }
+
+    /** Makes the assertions of a guest's own loader independent of the host's JVM options. */
+    void copyAssertionStatusTo(ClassLoader other) {
+        LoaderInternals.copyAssertionStatus(this, other);
     }
 
     GuestClasses classes() {
@@ -62,6 +77,13 @@ public final class GuestLoader extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (definitions.isTaken(name)) {
+            Class<?> defined = definitions.find(name);
+            if (defined == null) {
+                throw new ClassNotFoundException(name);
+            }
+            return defined;
+        }
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = findLoadedClass(name);
             if (type == null && !name.equals(Hooks.class.getName())) {

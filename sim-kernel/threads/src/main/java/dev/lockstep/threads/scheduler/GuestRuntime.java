@@ -38,6 +38,7 @@ public final class GuestRuntime {
     private long hostThreadId;
     private long accountedCpuNanos;
     private volatile boolean isAbandoned;
+    private volatile boolean isRetired;
 
     /** Creates a runtime for the classes of the given loader. */
     public GuestRuntime(ClassLoader loader) {
@@ -91,6 +92,16 @@ public final class GuestRuntime {
      */
     public boolean isAbandoned() {
         return isAbandoned;
+    }
+
+    /** Asks that no further incarnation use this runtime, so that its classes can be unloaded. The present ones keep running. */
+    public void retire() {
+        isRetired = true;
+    }
+
+    /** Returns whether a new incarnation may use this runtime. */
+    public boolean isReusable() {
+        return !isAbandoned && !isRetired;
     }
 
     /**

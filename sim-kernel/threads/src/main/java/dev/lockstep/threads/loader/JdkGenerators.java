@@ -1,0 +1,146 @@
+package dev.lockstep.threads.loader;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.substitution.Replaces;
+import dev.lockstep.threads.substitution.ReplacesInternal;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
+import java.lang.invoke.LambdaMetafactory;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Substitutes for the JDK's own generators of classes. What they generate only forwards calls, and needs no rewriting. */
+public final class JdkGenerators {
+    private static final String REFLECTION_FACTORY = "sun/reflect/ReflectionFactory";
+
+    /** The call sites of each class. The JDK keeps a lambda's class for as long as the loader, so none is generated twice. */
+    private static final ClassValue<Map<List<Object>, CallSite>> SITES = new ClassValue<>() {
+        @Override
+        protected Map<List<Object>, CallSite> computeValue(Class<?> caller) {
+            return new HashMap<>();
+        }
+    };
+
+    private JdkGenerators() {}
+
+    @Replaces(value = LambdaMetafactory.class, since = COMPLETE_JDK)
+    public static CallSite metafactory(
+            Lookup caller,
+            String name,
+            MethodType factoryType,
+            MethodType methodType,
+            MethodHandle implementation,
+            MethodType dynamicType)
+            throws Exception {
+        return altMetafactory(caller, name, factoryType, methodType, implementation, dynamicType, 0);
+    }
+
+    @Replaces(value = LambdaMetafactory.class, since = COMPLETE_JDK)
+    public static CallSite altMetafactory(Lookup caller, String name, MethodType factoryType, Object... arguments)
+            throws Exception {
+        MethodHandle implementation = (MethodHandle) arguments[1];
+        MethodHandleInfo target;
+        try {
+            target = LoaderInternals.LOOKUP.revealDirect(implementation);
+        } catch (IllegalArgumentException notDirect) {
+            // the handle of a substitute may be adapted, so the lambda captures and invokes it
+            Object[] invoking = arguments.clone();
+            invoking[1] = MethodHandles.exactInvoker(implementation.type());
+            MethodType capturing = factoryType.insertParameterTypes(0, MethodHandle.class);
+            CallSite site = link(caller, name, capturing, invoking, implementation.type());
+            return new ConstantCallSite(site.getTarget().bindTo(implementation));
+        }
+        List<Object> member =
+                List.of(target.getDeclaringClass(), target.getName(), target.getReferenceKind(), implementation.type());
+        return link(caller, name, factoryType, arguments, member);
+    }
+
+    @Replaces(value = Proxy.class, since = COMPLETE_JDK)
+    public static Object newProxyInstance(
+            @Nullable ClassLoader loader, Class<?>[] interfaces, InvocationHandler handler) throws Exception {
+        ClassLoader definer = loaderFor(loader, interfaces);
+        return SharedDefinitions.withRealNames(() -> Proxy.newProxyInstance(definer, interfaces, handler));
+    }
+
+    @Replaces(value = Proxy.class, since = COMPLETE_JDK)
+    @SuppressWarnings("deprecation")
+    public static Class<?> getProxyClass(@Nullable ClassLoader loader, Class<?>... interfaces) throws Exception {
+        ClassLoader definer = loaderFor(loader, interfaces);
+        return SharedDefinitions.withRealNames(() -> Proxy.getProxyClass(definer, interfaces));
+    }
+
+    @ReplacesInternal(value = REFLECTION_FACTORY, since = COMPLETE_JDK)
+    public static @Nullable Constructor<?> newConstructorForSerialization(Object factory, Class<?> type)
+            throws Exception {
+        return (Constructor<?>) SharedDefinitions.withRealNames(() -> factory.getClass()
+                .getMethod("newConstructorForSerialization", Class.class)
+                .invoke(factory, type));
+    }
+
+    @ReplacesInternal(value = REFLECTION_FACTORY, since = COMPLETE_JDK)
+    public static @Nullable Constructor<?> newConstructorForSerialization(
+            Object factory, Class<?> type, Constructor<?> called) throws Exception {
+        return (Constructor<?>) SharedDefinitions.withRealNames(() -> factory.getClass()
+                .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                .invoke(factory, type, called));
+    }
+
+    /**
+     * Keeps JDK 17 from generating a class for each method that is often called by reflection. That class would refer to a variant by the
+     * name that it shows. Later versions use method handles.
+     */
+    static void stopGeneratingAccessors() {
+        if (Runtime.version().feature() == 17) {
+            try {
+                LoaderInternals.LOOKUP
+                        .findStaticVarHandle(
+                                Class.forName("jdk.internal.reflect.ReflectionFactory"),
+                                "inflationThreshold",
+                                int.class)
+                        .set(Integer.MAX_VALUE);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("this JDK's reflection has no inflation threshold", e);
+            }
+        }
+    }
+
+    private static CallSite link(Lookup caller, String name, MethodType factoryType, Object[] arguments, Object target)
+            throws Exception {
+        List<Object> key = new ArrayList<>(Arrays.asList(arguments));
+        key.set(1, target);
+        key.addAll(List.of(name, factoryType, caller.lookupModes()));
+        // the classes of the host are shared between workers
+        Map<List<Object>, CallSite> sites =
+                DefinedClasses.isGuest(caller.lookupClass()) ? SITES.get(caller.lookupClass()) : new HashMap<>();
+        CallSite site = sites.get(key);
+        if (site == null) {
+            site = SharedDefinitions.withRealNames(
+                    () -> LambdaMetafactory.altMetafactory(caller, name, factoryType, arguments));
+            sites.put(key, site);
+        }
+        return site;
+    }
+
+    /** The JDK's loaders do not see our copies of its interfaces. */
+    private static @Nullable ClassLoader loaderFor(@Nullable ClassLoader loader, Class<?>[] interfaces) {
+        boolean hasSubstitute = Arrays.stream(interfaces)
+                .anyMatch(type -> GuestLoader.isLockstep(type)
+                        || ClassNames.isCopy(type.getName().replace('.', '/')));
+        return hasSubstitute && !(loader instanceof OwnLoader.Holder)
+                ? GuestLoader.current()
+                : ClassLoaders.visible(loader);
+    }
+}
