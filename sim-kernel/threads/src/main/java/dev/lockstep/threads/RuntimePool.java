@@ -79,7 +79,7 @@ public final class RuntimePool {
      */
     private synchronized Lease acquire() {
         long worker = Thread.currentThread().getId();
-        leases.removeIf(lease -> lease.runtime.isAbandoned());
+        leases.removeIf(lease -> !lease.runtime.isReusable());
         Lease lease = leases.stream()
                 .filter(candidate -> candidate.worker == worker)
                 .findFirst()

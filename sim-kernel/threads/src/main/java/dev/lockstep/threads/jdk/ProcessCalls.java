@@ -1,6 +1,7 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.ProcessExit;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -90,7 +91,11 @@ public final class ProcessCalls {
 
     @Replaces(ServiceLoader.class)
     public static <S> ServiceLoader<S> load(Class<S> service) {
-        return ServiceLoader.load(service, getSystemClassLoader());
+        ClassLoader context =
+                RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())
+                        ? GuestThread.currentThread().getContextClassLoader()
+                        : null;
+        return ServiceLoader.load(service, context == null ? getSystemClassLoader() : context);
     }
 
     /** Returns only the guest's frames, because stack traces can end up in messages. */

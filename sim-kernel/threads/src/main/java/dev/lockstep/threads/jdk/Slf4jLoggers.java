@@ -1,7 +1,7 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.hosting.LogLine;
-import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ClassLoading;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -27,7 +27,7 @@ public final class Slf4jLoggers implements InvocationHandler {
     @ReplacesInternal(FACTORY)
     public static Object getLogger(Object nameOrClass) throws ClassNotFoundException {
         return proxy(
-                Incarnation.current().loader(),
+                ClassLoading.callersLoader(),
                 "org.slf4j.Logger",
                 new Slf4jLoggers(
                         nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass, Logging::log));
@@ -35,7 +35,7 @@ public final class Slf4jLoggers implements InvocationHandler {
 
     @ReplacesInternal(FACTORY)
     public static Object getILoggerFactory() throws ClassNotFoundException {
-        return factory(Incarnation.current().loader(), Logging::log);
+        return factory(ClassLoading.callersLoader(), Logging::log);
     }
 
     /** Returns an {@code ILoggerFactory} of a class loader's SLF4J, whose loggers write to a sink. */

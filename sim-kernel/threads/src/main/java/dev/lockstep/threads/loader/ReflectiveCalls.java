@@ -153,6 +153,6 @@ public final class ReflectiveCalls {
     }
 
     private static boolean isGuest(Class<?> type) {
-        return type.getClassLoader() instanceof GuestLoader;
+        return DefinedClasses.isGuest(type);
     }
 }

@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Type;
 
 /** Makes reflection see the static fields, class initialization and enum constants of the running incarnation. */
 public final class ReflectiveStatics {
@@ -38,13 +37,11 @@ public final class ReflectiveStatics {
                 .substitutions()
                 .typeFor(name.replace('.', '/'))
                 .replace('/', '.');
-        Class<?> type = Class.forName(
+        Class<?> type = DefinedClasses.forName(
                 substitute,
                 initializes,
                 substitute.equals(name) ? loader : Incarnation.current().loader());
-        if (initializes
-                && type.getClassLoader() instanceof GuestLoader guest
-                && guest.classes().path().needsInitialization(Type.getInternalName(type))) {
+        if (initializes && DefinedClasses.needsInitialization(type)) {
             var unused = staticsOf(type);
         }
         return type;
@@ -53,10 +50,10 @@ public final class ReflectiveStatics {
     /** Bypasses the JDK's cache, which would hold the constants of the first incarnation to call it. */
     @Replaces(Class.class)
     public static Object @Nullable [] getEnumConstants(Class<?> type) {
-        Field values = type.isEnum() && type.getClassLoader() instanceof GuestLoader
+        Field values = type.isEnum() && DefinedClasses.isGuest(type)
                 ? Values.FIELDS.get(type).orElse(null)
                 : null;
-        return values == null ? type.getEnumConstants() : ((Object[]) read(values, staticsOf(type))).clone();
+        return values == null ? EnumConstants.constantsOf(type) : ((Object[]) read(values, staticsOf(type))).clone();
     }
 
     @ReplacesInternal("jdk/internal/access/JavaLangAccess")
@@ -137,9 +134,7 @@ public final class ReflectiveStatics {
 
     private static boolean isMoved(Field field) {
         return Modifier.isStatic(field.getModifiers())
-                && field.getDeclaringClass().getClassLoader() instanceof GuestLoader guest
-                && guest.classes().path().holderOf(Type.getInternalName(field.getDeclaringClass()), field.getName())
-                        != null;
+                && DefinedClasses.isMoved(field.getDeclaringClass(), field.getName());
     }
 
     private static Field movedField(Class<?> owner, String name) {
@@ -180,9 +175,7 @@ public final class ReflectiveStatics {
         @Override
         protected Method computeValue(Class<?> type) {
             try {
-                return type.getClassLoader()
-                        .loadClass(ClassNames.staticsOf(type.getName()))
-                        .getMethod(StaticsGenerator.GETTER);
+                return DefinedClasses.staticsClassOf(type).getMethod(StaticsGenerator.GETTER);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }

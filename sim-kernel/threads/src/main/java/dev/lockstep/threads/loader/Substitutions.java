@@ -75,6 +75,7 @@ final class Substitutions {
         read(ReflectiveStatics.class);
         read(ReflectiveCalls.class);
         read(EnumConstants.class);
+        DefinedClasses.SUBSTITUTES.forEach(this::read);
     }
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */

@@ -37,6 +37,9 @@ final class CriticalSections {
     private CriticalSections() {}
 
     static boolean containCaller() {
+        if (ClassLoading.isInProgress()) {
+            return true;
+        }
         return WALKER.walk(frames -> frames.filter(frame -> isBottom(frame) || mayHoldLock(frame))
                 .findFirst()
                 .filter(frame -> !isBottom(frame))

@@ -141,7 +141,7 @@ public final class Scheduler {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
                         + " ms of virtual time without waiting");
             }
-            for (long end = after(SLICE_NANOS); nowNanos < end; ) {
+            for (long end = ClassLoading.defers(spunNanos) ? nowNanos : after(SLICE_NANOS); nowNanos < end; ) {
                 awaitThreads(end);
             }
             thread.spunNanos = spunNanos;
