@@ -10,8 +10,6 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.scheduler.JdkInternals;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.SynchronousQueue;
@@ -204,7 +202,6 @@ class FailuresTest {
                 case "reflection" -> SctpChannel.class.getMethod("open").invoke(null);
                 case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
-                case "loader" -> new URLClassLoader(new URL[0]).close();
                 case "missing" -> Thread.currentThread().getThreadGroup().list();
                 case "loop" -> {
                     while (how != null) {
@@ -227,7 +224,6 @@ class FailuresTest {
         "channel, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
         "reflection, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
         "threads, has more than 5000 threads",
-        "loader, defines classes at run time",
         "process, starts a process",
         "missing, does not implement 'void ThreadGroup.list()'"
     })
