@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.FileDescriptor;
@@ -15,22 +16,41 @@ import org.jspecify.annotations.Nullable;
 @Replaces(FileDescriptor.class)
 @SuppressWarnings("ConstantField") // the field names must match the JDK's
 public final class GuestFileDescriptor {
-    public static final GuestFileDescriptor in = new GuestFileDescriptor();
-    public static final GuestFileDescriptor out = new GuestFileDescriptor();
-    public static final GuestFileDescriptor err = new GuestFileDescriptor();
+    public static final GuestFileDescriptor in = new GuestFileDescriptor(0);
+    public static final GuestFileDescriptor out = new GuestFileDescriptor(1);
+    public static final GuestFileDescriptor err = new GuestFileDescriptor(2);
+
+    /** Libraries read this field and the next by reflection, to pass them to native code. */
+    @SuppressWarnings("UnusedVariable")
+    private int fd;
+
+    @SuppressWarnings({"UnusedVariable", "FieldCanBeStatic"})
+    private final long handle = -1;
 
     private final @Nullable OpenFile file;
     private final @Nullable FileChannel channel;
 
     /** Creates an invalid descriptor. */
     public GuestFileDescriptor() {
+        this(-1);
+    }
+
+    private GuestFileDescriptor(int fd) {
+        this.fd = fd;
         file = null;
         channel = null;
     }
 
     GuestFileDescriptor(OpenFile file) {
+        this(file, new NodeFileChannel(file, true));
+    }
+
+    GuestFileDescriptor(OpenFile file, FileChannel channel) {
         this.file = file;
-        channel = new NodeFileChannel(file, true);
+        this.channel = channel;
+        fd = GuestRuntime.isGuestThread()
+                ? Incarnation.current().service(Numbers.class, Numbers::new).of(file)
+                : -1;
     }
 
     public boolean valid() {
@@ -57,6 +77,7 @@ public final class GuestFileDescriptor {
 
     void close() throws IOException {
         if (channel != null) {
+            fd = -1;
             channel.close();
         }
     }
@@ -66,5 +87,21 @@ public final class GuestFileDescriptor {
             throw Incarnation.current().reject("it uses a descriptor that is not a file (such as FileDescriptor.out)");
         }
         return part;
+    }
+
+    /** Numbers the descriptors of an incarnation, after the three standard streams. */
+    private static final class Numbers {
+        private int last = 2;
+        private @Nullable OpenFile lastFile;
+
+        /** A stream and its channel have a descriptor each, with the same number. */
+        @SuppressWarnings("ReferenceEquality")
+        int of(OpenFile file) {
+            if (file != lastFile) {
+                lastFile = file;
+                last++;
+            }
+            return last;
+        }
     }
 }

@@ -40,12 +40,20 @@ public final class Slf4jLoggers implements InvocationHandler {
 
     /** Returns an {@code ILoggerFactory} of a class loader's SLF4J, whose loggers write to a sink. */
     public static Object factory(ClassLoader loader, Logging.Sink sink) throws ClassNotFoundException {
-        return proxy(
-                loader,
-                "org.slf4j.ILoggerFactory",
-                (proxy, method, arguments) -> method.getName().equals("getLogger")
-                        ? proxy(loader, "org.slf4j.Logger", new Slf4jLoggers((String) arguments[0], sink))
-                        : new Slf4jLoggers("factory", sink).invoke(proxy, method, arguments));
+        return proxy(loader, "org.slf4j.ILoggerFactory", new Factory(loader, sink));
+    }
+
+    record Factory(ClassLoader loader, Logging.Sink sink) implements InvocationHandler {
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            return method.getName().equals("getLogger")
+                    ? proxy(loader, "org.slf4j.Logger", new Slf4jLoggers((String) arguments[0], sink))
+                    : new Slf4jLoggers("factory", sink).invoke(proxy, method, arguments);
+        }
+    }
+
+    String name() {
+        return name;
     }
 
     private static Object proxy(ClassLoader loader, String type, InvocationHandler handler)
@@ -87,7 +95,7 @@ public final class Slf4jLoggers implements InvocationHandler {
         return null;
     }
 
-    private static String format(String pattern, Object[] values, int count) {
+    static String format(String pattern, Object[] values, int count) {
         StringBuilder text = new StringBuilder();
         int from = 0;
         for (int i = 0, at = pattern.indexOf("{}"); i < count && at >= 0; i++, at = pattern.indexOf("{}", from)) {

@@ -25,10 +25,10 @@ final class ClassNames {
      * deterministic hashes.
      */
     private static final Pattern SUBCLASSED =
-            Pattern.compile("java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap)");
+            Pattern.compile("java/util/(HashMap|HashSet|Hashtable|IdentityHashMap|WeakHashMap)");
 
     /** The classes that implement those hash tables, including nested classes. */
-    private static final Pattern HASH_TABLES = Pattern.compile("java/util/(\\w*HashMap|HashSet)(\\$.*)?");
+    private static final Pattern HASH_TABLES = Pattern.compile("java/util/(\\w*HashMap|HashSet|Hashtable)(\\$.*)?");
 
     /** Copies whose static fields hold threads or counters. */
     private static final Pattern STATEFUL =
@@ -64,6 +64,12 @@ final class ClassNames {
 
     static boolean isPartOfHashTable(String name) {
         return HASH_TABLES.matcher(name).matches();
+    }
+
+    /** Returns whether this is a node, view or iterator of a hash table that guests create as a copy. */
+    static boolean isNestedInHashTable(String name) {
+        int nested = name.indexOf('$');
+        return nested > 0 && isSubclassed(name.substring(0, nested));
     }
 
     static boolean isStatefulCopy(String name) {

@@ -1,10 +1,12 @@
 package dev.lockstep.threads.loader;
 
+import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_NATIVE;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.ACC_TRANSIENT;
 import static org.objectweb.asm.Opcodes.ACONST_NULL;
@@ -20,6 +22,7 @@ import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
+import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.SWAP;
 import static org.objectweb.asm.Opcodes.V1_5;
 import static org.objectweb.asm.Opcodes.V1_8;
@@ -27,12 +30,16 @@ import static org.objectweb.asm.Opcodes.V1_8;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.NativeCode;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -46,18 +53,25 @@ final class ClassRewriter {
 
     private final ClassNode type;
     private final ClassPath path;
+    private final boolean isComplete;
 
     ClassRewriter(ClassNode type, ClassPath path) {
         this.type = type;
         this.path = path;
+        isComplete = path.settings().hasCompleteJdk();
     }
 
     void rewrite() {
         raiseVersion();
-        type.methods.removeIf(method ->
-                method.name.equals("finalize") && method.desc.equals("()V") && (method.access & ACC_STATIC) == 0);
+        if (isComplete) {
+            SerialVersions.declare(type, path);
+        }
+        disableFinalizer();
         if (ClassNames.isCopy(type.name)) {
             new JdkCopyPatcher(type).patch();
+            if (isComplete) {
+                new JdkCopyPatcher(type).hideName();
+            }
         }
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
             type.superName = path.substitutions().subclassFor(type.superName);
@@ -71,11 +85,7 @@ final class ClassRewriter {
                 rejectNative(method);
             }
             if (method.instructions.size() > 0) {
-                RacePoints.insert(type, method, path);
-                new SchedulingRewriter(type, method).rewrite();
-                calls.rewrite(method);
-                moveStaticAccesses(method);
-                initializePerIncarnation(method);
+                rewrite(method, calls);
             }
         }
         if (serialFields != null) {
@@ -85,6 +95,39 @@ final class ClassRewriter {
                 && type.superName.equals(ClassNames.OBJECT)
                 && !ClassPath.declares(type, "hashCode", "()I")) {
             addHashCode();
+        }
+    }
+
+    private void rewrite(MethodNode method, CallRewriter calls) {
+        boolean isShort = method.instructions.size() <= RacePoints.MAX_INSTRUCTIONS;
+        RacePoints.insert(type, method, path);
+        Map<InvokeDynamicInsnNode, Handle> serializable = Map.of();
+        if (isComplete && !ClassNames.isCopy(type.name)) {
+            if (isShort) {
+                MonitorRewriter.rewrite(method, path);
+            }
+            new IdentityRewriter(type, method, path).rewrite();
+            new LoggerRewriter(type, method, path).rewrite();
+            serializable = SerialLambdas.targetsIn(method);
+        }
+        new SchedulingRewriter(type, method).rewrite();
+        calls.rewrite(method);
+        serializable.forEach((lambda, target) -> SerialLambdas.nameBridge(type, lambda, target));
+        moveStaticAccesses(method);
+        initializePerIncarnation(method);
+    }
+
+    /** The collector would call a finalizer on a real thread. It ignores an empty one, which reflection still lists. */
+    private void disableFinalizer() {
+        for (MethodNode method : List.copyOf(type.methods)) {
+            if (method.name.equals("finalize") && method.desc.equals("()V") && (method.access & ACC_STATIC) == 0) {
+                type.methods.remove(method);
+                if (isComplete && (type.access & ACC_INTERFACE) == 0) {
+                    int access = method.access & ~(ACC_SYNCHRONIZED | ACC_NATIVE | ACC_ABSTRACT);
+                    type.visitMethod(access, method.name, method.desc, null, method.exceptions.toArray(String[]::new))
+                            .visitInsn(RETURN);
+                }
+            }
         }
     }
 

@@ -1,14 +1,18 @@
 package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.ACC_TRANSIENT;
 import static org.objectweb.asm.Opcodes.ACONST_NULL;
 import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.L2I;
 import static org.objectweb.asm.Opcodes.LRETURN;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
@@ -30,6 +34,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Patches the copy of a JDK class so that it works outside {@code java.util}. */
 final class JdkCopyPatcher {
     private static final String ABSTRACT_MAP = "java/util/AbstractMap";
+    private static final String TO_STRING = "()Ljava/lang/String;";
 
     /** Package-private fields of {@code AbstractMap} that its subclasses in {@code java.util} use. */
     private static final Map<String, String> VIEWS =
@@ -59,6 +64,26 @@ final class JdkCopyPatcher {
         if (original.endsWith("/ReentrantReadWriteLock$Sync")) {
             revealReaders();
         }
+    }
+
+    /** Replaces {@code Object.toString}, which would print the name of the copy. */
+    void hideName() {
+        if ((type.access & ACC_INTERFACE) == 0
+                && type.superName.equals(ClassNames.OBJECT)
+                && !ClassPath.declares(type, "toString", TO_STRING)) {
+            MethodNode method = new MethodNode(ACC_PUBLIC | ACC_SYNTHETIC, "toString", TO_STRING, null, null);
+            method.instructions = Bytecode.list(
+                    new VarInsnNode(ALOAD, 0), Bytecode.call(ReflectiveNames.class, "describe"), Bytecode.op(ARETURN));
+            type.methods.add(method);
+        }
+        forEachInstruction((method, instruction) -> {
+            if (instruction instanceof MethodInsnNode call
+                    && call.getOpcode() == INVOKESPECIAL
+                    && call.owner.equals(ClassNames.OBJECT)
+                    && call.name.equals("toString")) {
+                method.instructions.set(call, Bytecode.call(ReflectiveNames.class, "describe"));
+            }
+        });
     }
 
     private void addViews() {

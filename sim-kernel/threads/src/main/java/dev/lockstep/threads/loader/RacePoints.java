@@ -27,7 +27,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class RacePoints {
     /** Longer methods are generated code, which could outgrow the JVM's limit of 64 KB. */
-    private static final int MAX_INSTRUCTIONS = 6_000;
+    static final int MAX_INSTRUCTIONS = 6_000;
 
     private static final Pattern THREAD_SAFE =
             Pattern.compile("java/lang/StringBuffer|java/util/(Vector|Stack|Hashtable"

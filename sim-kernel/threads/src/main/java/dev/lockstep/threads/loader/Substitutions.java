@@ -4,6 +4,7 @@ import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
 import dev.lockstep.threads.net.Sockets;
+import dev.lockstep.threads.scheduler.GuestStackTraces;
 import dev.lockstep.threads.security.SecurityCopies;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
@@ -27,8 +28,10 @@ final class Substitutions {
 
     private final int revision;
     private final Map<String, String> types = new HashMap<>();
+    private final Map<String, String> originals = new HashMap<>();
     private final Map<String, String> subclasses = new HashMap<>();
     private final Map<String, List<Redirect>> redirects = new HashMap<>();
+    private final Map<Method, String> descriptors = new ConcurrentHashMap<>();
 
     /**
      * A static method that replaces a method of {@code owner}.
@@ -38,18 +41,19 @@ final class Substitutions {
     record Redirect(Substitutions table, String owner, Method target, boolean isTyped, boolean delegates) {
         /** Returns the target's descriptor, remapped to guest types. */
         String descriptor() {
-            return table.remapper(false).mapMethodDesc(Type.getMethodDescriptor(target));
+            return table.descriptors.computeIfAbsent(
+                    target, method -> table.remapper(false).mapMethodDesc(Type.getMethodDescriptor(method)));
         }
 
         boolean accepts(boolean isStatic, Type[] arguments) {
-            Type[] parameters = Type.getArgumentTypes(descriptor());
             int first = isStatic ? 0 : 1;
-            if (parameters.length != arguments.length + first) {
+            if (target.getParameterCount() != arguments.length + first) {
                 return false;
             }
             if (!isTyped) {
                 return true;
             }
+            Type[] parameters = Type.getArgumentTypes(descriptor());
             for (int i = 0; i < arguments.length; i++) {
                 // Object stands for a type of which the guest has a copy
                 boolean isCopy = parameters[first + i].equals(Type.getType(Object.class))
@@ -75,6 +79,15 @@ final class Substitutions {
         read(ReflectiveStatics.class);
         read(ReflectiveCalls.class);
         read(EnumConstants.class);
+        if (RuntimeFeature.COMPLETE_JDK.isIn(revision)) {
+            read(ReflectiveNames.class);
+            read(ReflectiveMembers.class);
+            read(ReflectiveTables.class);
+            read(SerialForms.class);
+            read(SerialLambdas.class);
+            read(GuestStackTraces.class);
+        }
+        types.forEach((original, substitute) -> originals.put(substitute, original));
     }
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */
@@ -91,7 +104,8 @@ final class Substitutions {
      * is none.
      */
     String subclassFor(String name) {
-        return name.startsWith("java/") && ClassNames.isSubclassed(name)
+        return ClassNames.isSubclassed(name)
+                        && (RuntimeFeature.COMPLETE_JDK.isIn(revision) || !name.equals("java/util/Hashtable"))
                 ? ClassNames.COPY_PREFIX + name
                 : subclasses.getOrDefault(name, name);
     }
@@ -108,6 +122,16 @@ final class Substitutions {
                 return inHashTable && ClassNames.isPartOfHashTable(name)
                         ? ClassNames.COPY_PREFIX + name
                         : typeFor(name);
+            }
+        };
+    }
+
+    /** Returns a remapper that restores the JDK's names. */
+    Remapper inverse() {
+        return new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                return originals.getOrDefault(name, ClassNames.originalOf(name));
             }
         };
     }
@@ -134,7 +158,8 @@ final class Substitutions {
         if (replaces != null && applies(replaces.since())) {
             String other = (replaces.value().isAssignableFrom(substitute) ? subclasses : types)
                     .put(Type.getInternalName(replaces.value()), name);
-            if (other != null) {
+            // a later revision may refine a substitute by extending it
+            if (other != null && !other.equals(Type.getInternalName(substitute.getSuperclass()))) {
                 throw new IllegalStateException(name + " and " + other + " replace the same class");
             }
         }
@@ -142,17 +167,22 @@ final class Substitutions {
         for (Method method : substitute.getDeclaredMethods()) {
             Replaces original = method.getAnnotation(Replaces.class);
             if (original != null && applies(original.since())) {
-                add(new Redirect(this, Type.getInternalName(original.value()), method, true, original.delegates()));
+                add(
+                        new Redirect(this, Type.getInternalName(original.value()), method, true, original.delegates()),
+                        original.since().length > 0);
             }
-            internalOwners(method).forEach(owner -> add(new Redirect(this, owner, method, false, false)));
+            internalOwners(method)
+                    .forEach(owner -> add(
+                            new Redirect(this, owner, method, false, false),
+                            method.getAnnotation(ReplacesInternal.class).since().length > 0));
         }
         Arrays.stream(substitute.getDeclaredClasses()).forEach(this::read);
     }
 
-    private void add(Redirect redirect) {
-        redirects
-                .computeIfAbsent(redirect.target.getName(), name -> new ArrayList<>())
-                .add(redirect);
+    /** Adds a redirect. One that only later revisions have takes precedence over those of all revisions. */
+    private void add(Redirect redirect, boolean isLater) {
+        List<Redirect> namesakes = redirects.computeIfAbsent(redirect.target.getName(), name -> new ArrayList<>());
+        namesakes.add(isLater ? 0 : namesakes.size(), redirect);
     }
 
     private boolean applies(RuntimeFeature[] needed) {

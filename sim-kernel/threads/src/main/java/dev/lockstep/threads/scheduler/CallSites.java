@@ -33,21 +33,35 @@ public final class CallSites {
         List<StackTraceElement> frames = new ArrayList<>();
         for (StackTraceElement frame : stack) {
             String type = frame.getClassName();
-            if (type.equals(GuestThread.class.getName())
-                    && frame.getMethodName().equals("execute")) {
+            if (isBottom(type, frame.getMethodName())) {
                 break;
             }
-            if (!type.startsWith(RUNTIME)
-                    && !type.startsWith("jdk.internal.reflect.")
-                    && !type.endsWith(STATICS_SUFFIX)) {
+            if (!isHidden(type)) {
                 frames.add(new StackTraceElement(
-                        type.startsWith(COPY_PREFIX) ? type.substring(COPY_PREFIX.length()) : type,
-                        frame.getMethodName().equals(INITIALIZER) ? "<clinit>" : frame.getMethodName(),
+                        originalClass(type),
+                        originalMethod(frame.getMethodName()),
                         frame.getFileName(),
                         frame.getLineNumber()));
             }
         }
         return frames.toArray(StackTraceElement[]::new);
+    }
+
+    /** Returns whether this frame and those below it belong to the carrier or the host. */
+    static boolean isBottom(String type, String method) {
+        return type.equals(GuestThread.class.getName()) && method.equals("execute");
+    }
+
+    static boolean isHidden(String type) {
+        return type.startsWith(RUNTIME) || type.startsWith("jdk.internal.reflect.") || type.endsWith(STATICS_SUFFIX);
+    }
+
+    static String originalClass(String type) {
+        return type.startsWith(COPY_PREFIX) ? type.substring(COPY_PREFIX.length()) : type;
+    }
+
+    static String originalMethod(String method) {
+        return method.equals(INITIALIZER) ? "<clinit>" : method;
     }
 
     /** Removes the frames inside the JDK method that the guest has called. */

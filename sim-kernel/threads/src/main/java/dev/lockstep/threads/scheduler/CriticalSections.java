@@ -21,7 +21,7 @@ final class CriticalSections {
     /** The copied collections that call back under their simulated lock. */
     private static final Pattern LOCKING = Pattern.compile(
             Pattern.quote(CallSites.COPY_PREFIX)
-                    + ".*(\\.ConcurrentHashMap|\\$Synchronized\\w+|\\.CopyOnWrite\\w+|(Blocking|Delay|DelayedWork)(Queue|Deque))");
+                    + ".*(\\.ConcurrentHashMap|\\.Hashtable|\\$Synchronized\\w+|\\.CopyOnWrite\\w+|(Blocking|Delay|DelayedWork)(Queue|Deque))");
 
     private static final ClassValue<Boolean> MAY_HOLD_LOCK = new ClassValue<>() {
         @Override

@@ -15,10 +15,22 @@ import org.jspecify.annotations.Nullable;
  * contend for them.
  */
 public final class Monitors {
+    /** The length at which {@link #inJdk} is pruned. */
+    private static final int MAX_UNCHECKED = 16;
+
     private final Scheduler scheduler;
     private final Map<Object, GuestThread> owners = new IdentityHashMap<>();
     private final Map<Object, List<GuestThread>> entering = new IdentityHashMap<>();
     private final Map<Object, Deque<GuestThread>> waiting = new IdentityHashMap<>();
+
+    /**
+     * The real monitors that JDK methods may hold for the running thread, innermost last. No hook follows such a method, so the JVM is
+     * asked whether it has returned.
+     */
+    private final List<Object> inJdk = new ArrayList<>();
+
+    /** The real monitors of the threads that are suspended in a callback from the JDK. */
+    private final Map<GuestThread, List<Object>> heldInJdk = new IdentityHashMap<>();
 
     Monitors(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -32,6 +44,20 @@ public final class Monitors {
             awaitRelease(thread, monitor);
         }
         thread.monitors.add(monitor);
+    }
+
+    /** Waits until a JDK method can take the real monitor. It counts as held for as long as the method holds it. */
+    @SuppressWarnings("ReferenceEquality") // monitors are compared by identity
+    public void enterInJdk(Object monitor) {
+        if (!owners.isEmpty()) {
+            awaitRelease(scheduler.running(), monitor);
+        }
+        if (inJdk.isEmpty() || inJdk.get(inJdk.size() - 1) != monitor) {
+            if (inJdk.size() >= MAX_UNCHECKED) {
+                forgetReleasedInJdk();
+            }
+            inJdk.add(monitor);
+        }
     }
 
     /** Implements the {@code monitorexit} instruction. */
@@ -83,7 +109,11 @@ public final class Monitors {
         return owners.get(monitor);
     }
 
+    /** Also called when a thread terminates, with that thread. */
     void wakeWaiters(Object monitor, boolean all) {
+        if (!inJdk.isEmpty()) {
+            forgetReleasedInJdk();
+        }
         Deque<GuestThread> waiters = waiting.isEmpty() ? null : waiting.get(monitor);
         if (waiters != null) {
             do {
@@ -97,6 +127,9 @@ public final class Monitors {
 
     @SuppressWarnings("ReferenceEquality") // monitors are compared by identity
     void suspended(GuestThread thread) {
+        if (!inJdk.isEmpty()) {
+            publishHeldInJdk(thread);
+        }
         for (int i = 0; i < thread.monitors.size(); i++) {
             if (thread.monitors.get(i) != thread.releasedMonitor) {
                 owners.put(thread.monitors.get(i), thread);
@@ -106,9 +139,43 @@ public final class Monitors {
 
     @SuppressWarnings("ReferenceEquality") // monitors are compared by identity
     void resumed(GuestThread thread) {
+        if (!heldInJdk.isEmpty()) {
+            withdrawHeldInJdk(thread);
+        }
         for (int i = 0; i < thread.monitors.size(); i++) {
             if (thread.monitors.get(i) != thread.releasedMonitor) {
                 owners.remove(thread.monitors.get(i));
+            }
+        }
+    }
+
+    private void publishHeldInJdk(GuestThread thread) {
+        forgetReleasedInJdk();
+        if (!inJdk.isEmpty()) {
+            inJdk.forEach(monitor -> owners.put(monitor, thread));
+            heldInJdk.put(thread, List.copyOf(inJdk));
+            inJdk.clear();
+        }
+    }
+
+    private void withdrawHeldInJdk(GuestThread thread) {
+        for (Object monitor : Objects.requireNonNullElse(heldInJdk.remove(thread), List.of())) {
+            owners.remove(monitor);
+            inJdk.add(monitor);
+        }
+    }
+
+    /** Wakes the contenders late, but before they could run: at the latest when the running thread waits or terminates. */
+    private void forgetReleasedInJdk() {
+        for (int i = inJdk.size() - 1; i >= 0; i--) {
+            Object monitor = inJdk.get(i);
+            if (lastIndexOf(inJdk, monitor) != i) {
+                inJdk.remove(i);
+            } else if (!Thread.holdsLock(monitor)) {
+                inJdk.remove(i);
+                if (!entering.isEmpty() && !owners.containsKey(monitor) && !isHeld(monitor)) {
+                    released(monitor);
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk.rewritten;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.random.Mix;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -137,6 +138,17 @@ public final class GuestCollections {
         return wrap("Collection", Collection.class, collection);
     }
 
+    /** Replaces the package-private method through which {@code Hashtable} creates its view. */
+    @Replaces(value = Collections.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static Object synchronizedCollection(Collection<?> collection, Object mutex) {
+        return create("Collection", new Class<?>[] {Collection.class, Object.class}, collection, mutex);
+    }
+
+    @Replaces(value = Collections.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static Object synchronizedSet(Set<?> set, Object mutex) {
+        return create("Set", new Class<?>[] {Set.class, Object.class}, set, mutex);
+    }
+
     @Replaces(Collections.class)
     public static Object synchronizedList(List<?> list) {
         return wrap(list instanceof RandomAccess ? "RandomAccessList" : "List", List.class, list);
@@ -187,12 +199,16 @@ public final class GuestCollections {
 
     /** Instantiates the guests' copy of a JDK synchronized wrapper. */
     private static Object wrap(String kind, Class<?> parameter, Object wrapped) {
+        return create(kind, new Class<?>[] {parameter}, Objects.requireNonNull(wrapped));
+    }
+
+    private static Object create(String kind, Class<?>[] parameters, Object... arguments) {
         try {
             Constructor<?> constructor = Class.forName(
                             CallSites.COPY_PREFIX + "java.util.Collections$Synchronized" + kind)
-                    .getDeclaredConstructor(parameter);
+                    .getDeclaredConstructor(parameters);
             constructor.setAccessible(true);
-            return constructor.newInstance(Objects.requireNonNull(wrapped));
+            return constructor.newInstance(arguments);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this JDK has no synchronized " + kind, e);
         }

@@ -1,0 +1,269 @@
+package dev.lockstep.threads.loader;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.ObjectStreamField;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes Java serialization read and write the same bytes as on a real JVM. The streams are the JDK's own, and have no hook that omits
+ * a superclass, so their descriptors are edited: only those of a guest's classes and those that one stream has read, which nothing
+ * else shares.
+ */
+public final class SerialForms {
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** For each guest class, the descriptor that was edited last. The JDK may drop a descriptor and create another. */
+    private static final ClassValue<@Nullable ObjectStreamClass[]> EDITED = new ClassValue<>() {
+        @Override
+        protected @Nullable ObjectStreamClass[] computeValue(Class<?> type) {
+            return new ObjectStreamClass[1];
+        }
+    };
+
+    private SerialForms() {}
+
+    @Replaces(value = ObjectStreamClass.class, since = COMPLETE_JDK)
+    public static @Nullable ObjectStreamClass lookup(Class<?> type) {
+        return withJdkNames(ObjectStreamClass.lookup(type));
+    }
+
+    @Replaces(value = ObjectStreamClass.class, since = COMPLETE_JDK)
+    public static @Nullable ObjectStreamClass lookupAny(Class<?> type) {
+        return withJdkNames(ObjectStreamClass.lookupAny(type));
+    }
+
+    /** Edits the descriptor of a guest's class and those of its superclasses, so that they do not mention substitutes. */
+    @SuppressWarnings("ReferenceEquality")
+    public static @Nullable ObjectStreamClass withJdkNames(@Nullable ObjectStreamClass descriptor) {
+        Class<?> type = descriptor == null ? null : descriptor.forClass();
+        if (descriptor == null || type == null || !isGuest(type) || EDITED.get(type)[0] == descriptor) {
+            return descriptor;
+        }
+        EDITED.get(type)[0] = descriptor;
+        omitSubstitutes(descriptor, type);
+        Class<?> original = Originals.namesakeOf(type);
+        Privileged.write(descriptor, "name", original.getName());
+        if (type.isArray() && original != type) {
+            Privileged.write(
+                    descriptor, "suid", ObjectStreamClass.lookup(original).getSerialVersionUID());
+        }
+        for (ObjectStreamField field : descriptor.getFields()) {
+            if (!field.isPrimitive()) {
+                String signature =
+                        GuestLoader.currentPath().substitutions().inverse().mapDesc(field.getTypeString());
+                Privileged.write(field, "signature", signature.intern());
+            }
+        }
+        return descriptor;
+    }
+
+    /**
+     * Returns the class into which a stream reads the instances of a class that it has just resolved. The descriptor of a hash table
+     * thereby stands for the copy, which does not suit subclasses of the original, such as {@code LinkedHashMap}.
+     */
+    public static @Nullable Class<?> toRead(@Nullable Class<?> resolved, ObjectInputStream in) {
+        if (resolved == null) {
+            return null;
+        }
+        OriginalsFilter.install(in);
+        Class<?> type = Originals.copyOfHashTable(Originals.inGuest(resolved));
+        if (extendsOriginalTable(type)) {
+            readSuperclassesAsDeclared(in, type);
+        }
+        return type;
+    }
+
+    private static void omitSubstitutes(ObjectStreamClass descriptor, Class<?> type) {
+        Class<?> copy = ReflectiveTables.copyAmong(type);
+        ObjectStreamClass parent = copy == type ? null : parentOf(descriptor);
+        while (parent != null && isHiddenSubclass(parent.forClass())) {
+            parent = parentOf(parent);
+        }
+        Privileged.write(descriptor, "superDesc", withJdkNames(parent));
+        if (copy != null) {
+            // the first slot is that of the original, whose table is empty
+            Privileged.write(descriptor, "dataLayout", null);
+            Object[] slots = layoutOf(descriptor);
+            Privileged.write(descriptor, "dataLayout", Arrays.copyOfRange(slots, 1, slots.length));
+        }
+    }
+
+    private static void readSuperclassesAsDeclared(ObjectInputStream in, Class<?> type) {
+        Object handles = Privileged.get(() ->
+                (Object) Privileged.getter(ObjectInputStream.class, "handles").invokeExact((Object) in));
+        Object[] entries = (Object[]) Objects.requireNonNull(Privileged.read(handles, "entries"));
+        for (int i = (int) Objects.requireNonNull(Privileged.read(handles, "size")) - 1; i >= 0; i--) {
+            if (entries[i] instanceof ObjectStreamClass pending) {
+                Object[] slots = layoutOf(ObjectStreamClass.lookup(type)).clone();
+                Class<?> slot = slots.getClass().getComponentType();
+                slots[slots.length - 1] = Privileged.get(() -> Privileged.LOOKUP
+                        .unreflectConstructor(slot.getDeclaredConstructor(ObjectStreamClass.class, boolean.class))
+                        .invoke(pending, true));
+                Privileged.write(pending, "dataLayout", slots);
+                return;
+            }
+        }
+    }
+
+    private static boolean extendsOriginalTable(Class<?> type) {
+        Class<?> parent = type.getSuperclass();
+        return parent != null
+                && (Originals.isHashTable(parent) ? Originals.visible(type) != parent : extendsOriginalTable(parent));
+    }
+
+    private static Object[] layoutOf(ObjectStreamClass descriptor) {
+        return (Object[]) Privileged.get(() -> Privileged.call(descriptor, "getClassDataLayout", new Class<?>[0]));
+    }
+
+    private static @Nullable ObjectStreamClass parentOf(ObjectStreamClass descriptor) {
+        return (ObjectStreamClass) Privileged.read(descriptor, "superDesc");
+    }
+
+    private static boolean isGuest(Class<?> type) {
+        return type.isArray()
+                ? isGuest(type.getComponentType())
+                : !type.getModule().isNamed() && !GuestLoader.isLockstep(type);
+    }
+
+    /** Returns whether this is one of Lockstep's classes that extend their original. They have no serial fields. */
+    private static boolean isHiddenSubclass(Class<?> type) {
+        return Originals.visible(type) != type && GuestLoader.isLockstep(type);
+    }
+
+    /** Returns an instance of the original class with the same fields. */
+    private static Object asOriginal(Object substitute) throws Throwable {
+        Class<?> original = Originals.visible(substitute.getClass());
+        Object twin = Privileged.call(Privileged.unsafe(), "allocateInstance", new Class<?>[] {Class.class}, original);
+        for (Class<?> type = original; type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())) {
+                    Privileged.LOOKUP
+                            .unreflectSetter(field)
+                            .invoke(
+                                    twin,
+                                    Privileged.LOOKUP.unreflectGetter(field).invoke(substitute));
+                }
+            }
+        }
+        return twin;
+    }
+
+    /** Replaces the results of {@code Set.of} and {@code Map.of} from a real JVM, whose order differs between JVMs. */
+    private static @Nullable Object inRepeatableOrder(@Nullable Object value) {
+        if (value == null || !value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
+            return value;
+        }
+        if (value instanceof Set<?> set) {
+            return Collections.unmodifiableSet(new LinkedHashSet<>(byHash(set)));
+        }
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, @Nullable Object> ordered = new LinkedHashMap<>();
+            byHash(map.keySet()).forEach(key -> ordered.put(key, map.get(key)));
+            return Collections.unmodifiableMap(ordered);
+        }
+        return value;
+    }
+
+    private static List<?> byHash(Set<?> elements) {
+        return elements.stream()
+                .sorted(Comparator.<Object>comparingInt(IdentityHashes::hashCode)
+                        .thenComparing(element -> element instanceof String text ? text : ""))
+                .toList();
+    }
+
+    /** Returns the loader that the JDK would choose if neither the runtime nor the copies were on the stack. */
+    private static ClassLoader latestGuestLoader() {
+        return WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .filter(type -> isGuest(type) && Originals.namesakeOf(type) == type)
+                        .findFirst())
+                .map(Class::getClassLoader)
+                .orElseGet(() -> Incarnation.current().loader());
+    }
+
+    /** Writes the JDK's names in place of those of substitutes. */
+    @Replaces(value = ObjectOutputStream.class, since = COMPLETE_JDK)
+    public static class Output extends ObjectOutputStream {
+        @SuppressWarnings("this-escape") // the method only sets a flag
+        public Output(OutputStream out) throws IOException {
+            super(out);
+            var unused = super.enableReplaceObject(true);
+        }
+
+        protected Output() throws IOException {}
+
+        @Override
+        protected void writeClassDescriptor(ObjectStreamClass descriptor) throws IOException {
+            super.writeClassDescriptor(withJdkNames(descriptor));
+        }
+
+        @Override
+        protected @Nullable Object replaceObject(@Nullable Object value) throws IOException {
+            if (value instanceof SerializedLambda lambda) {
+                return SerialLambdas.asCompiled(lambda);
+            }
+            return value instanceof Serializable && isHiddenSubclass(value.getClass())
+                    ? Privileged.get(() -> asOriginal(value))
+                    : value;
+        }
+    }
+
+    /** Reads the JDK's classes into their copies. */
+    @Replaces(value = ObjectInputStream.class, since = COMPLETE_JDK)
+    public static class Input extends EnumConstants.GuestObjectInputStream {
+        private @Nullable ClassLoader loader;
+
+        public Input(InputStream in) throws IOException {
+            super(in);
+        }
+
+        protected Input() throws IOException {}
+
+        @Override
+        protected @Nullable Class<?> resolveClass(ObjectStreamClass descriptor)
+                throws IOException, ClassNotFoundException {
+            if (loader == null) {
+                loader = latestGuestLoader();
+            }
+            try {
+                return toRead(Class.forName(descriptor.getName(), false, loader), this);
+            } catch (ClassNotFoundException absent) {
+                // the JDK's method would also find the host's classes
+                if (descriptor.getName().contains(".")) {
+                    throw absent;
+                }
+                return super.resolveClass(descriptor);
+            }
+        }
+
+        @Override
+        protected @Nullable Object resolveObject(@Nullable Object value) throws IOException {
+            if (value instanceof Class<?>[] types) {
+                Arrays.setAll(types, i -> types[i] == null ? null : Originals.visible(types[i]));
+            }
+            return super.resolveObject(inRepeatableOrder(value));
+        }
+    }
+}
