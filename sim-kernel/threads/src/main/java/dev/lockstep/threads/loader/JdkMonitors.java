@@ -1,9 +1,11 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the simulated monitor before a method of the JDK takes the real one. {@link MonitorRewriter} inserts the calls. */
 public final class JdkMonitors {
+    private static final Module JAVA_BASE = Object.class.getModule();
+    private static final Class<?> ARRAY_LIST_ITERATOR =
+            new ArrayList<>().iterator().getClass();
+
     /** The value of a class without locking methods. */
     private static final Map<String, Optional<MethodHandle>> NONE = Map.of();
 
@@ -27,27 +33,45 @@ public final class JdkMonitors {
 
     /** Precedes a virtual call. The most common receivers, which have no locking method, are tested first. */
     public static void beforeCall(@Nullable Object receiver, String method) {
-        if (!(receiver instanceof AbstractMap || receiver instanceof ArrayList || receiver instanceof String)) {
-            enterIfLocking(receiver, method);
+        if (receiver != null && !isCommon(receiver)) {
+            enterIfLocking(receiver, receiver.getClass(), method);
+        }
+    }
+
+    /** Precedes a call of an iterator. Guests cannot extend the JDK's iterators. */
+    public static void beforeIteratorCall(@Nullable Object iterator, String method) {
+        if (iterator != null && iterator.getClass() != ARRAY_LIST_ITERATOR && isOfJdk(iterator)) {
+            enterIfLocking(iterator, iterator.getClass(), method);
         }
     }
 
     /** Precedes a {@code super} call, which bypasses the guest's override. */
     public static void beforeSuperCall(Object receiver, String method) {
-        LockingMethods.monitorOf(jdkClassOf(receiver.getClass()), method)
-                .ifPresent(monitor -> enter(monitor, receiver));
+        enterIfLocking(receiver, jdkClassOf(receiver.getClass()), method);
+    }
+
+    private static boolean isCommon(Object receiver) {
+        return receiver instanceof AbstractMap
+                || receiver instanceof ArrayList
+                || receiver instanceof AbstractSet
+                || receiver instanceof String;
+    }
+
+    private static boolean isOfJdk(Object object) {
+        return object.getClass().getModule() == JAVA_BASE;
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private static void enterIfLocking(@Nullable Object receiver, String method) {
-        Map<String, Optional<MethodHandle>> monitors = receiver == null ? NONE : MONITORS.get(receiver.getClass());
-        if (receiver != null && monitors != NONE) {
+    private static void enterIfLocking(Object receiver, Class<?> type, String method) {
+        Map<String, Optional<MethodHandle>> monitors = MONITORS.get(type);
+        if (monitors != NONE) {
             Optional<MethodHandle> monitor = monitors.get(method);
             if (monitor == null) {
-                monitor = resolve(receiver.getClass(), method);
+                monitor = resolve(type, method);
                 monitors.put(method, monitor);
             }
-            if (monitor.isPresent()) {
+            // the host may call a guest's toString or getMessage
+            if (monitor.isPresent() && GuestRuntime.isGuestThread()) {
                 enter(monitor.get(), receiver);
             }
         }

@@ -30,6 +30,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Inserts a call of {@link JdkMonitors} before each call that may reach a JDK method that takes a monitor. */
 final class MonitorRewriter {
     private static final MethodInsnNode BEFORE_CALL = Bytecode.call(JdkMonitors.class, "beforeCall");
+    private static final MethodInsnNode BEFORE_ITERATOR_CALL = Bytecode.call(JdkMonitors.class, "beforeIteratorCall");
     private static final MethodInsnNode BEFORE_SUPER_CALL = Bytecode.call(JdkMonitors.class, "beforeSuperCall");
 
     /** The abstractions with both locking and other implementations. Streams are such too. */
@@ -122,6 +123,13 @@ final class MonitorRewriter {
                 || LockingMethods.monitorOf(declarer, call.name + call.desc).isPresent();
     }
 
+    private static MethodInsnNode hookFor(MethodInsnNode call) {
+        if (call.getOpcode() == INVOKESPECIAL) {
+            return BEFORE_SUPER_CALL;
+        }
+        return call.owner.equals("java/util/Iterator") ? BEFORE_ITERATOR_CALL : BEFORE_CALL;
+    }
+
     private static boolean copiesArgument(MethodInsnNode call) {
         return COPYING.contains(call.name)
                 && call.desc.contains("Ljava/util/Collection;)")
@@ -142,7 +150,7 @@ final class MonitorRewriter {
             }
         }
         code.add(new LdcInsnNode(call.name + call.desc));
-        code.add(Bytecode.copy(call.getOpcode() == INVOKESPECIAL ? BEFORE_SUPER_CALL : BEFORE_CALL));
+        code.add(Bytecode.copy(hookFor(call)));
         spilled.forEach(code::add);
         return code;
     }

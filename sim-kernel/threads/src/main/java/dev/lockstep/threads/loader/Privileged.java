@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class Privileged {
     static final MethodHandles.Lookup LOOKUP = get(JdkInternals::privilegedLookup);
 
+    private static final MethodHandle ALLOCATE =
+            get(() -> LOOKUP.bind(unsafe(), "allocateInstance", MethodType.methodType(Object.class, Class.class)));
+
     /** Code that uses reflection or method handles. */
     interface Access<T extends @Nullable Object> {
         T run() throws Throwable;
@@ -47,6 +50,11 @@ final class Privileged {
         return LOOKUP.unreflect(object.getClass().getDeclaredMethod(name, types))
                 .bindTo(object)
                 .invokeWithArguments(arguments);
+    }
+
+    /** Creates an object without calling a constructor. */
+    static Object allocate(Class<?> type) throws Throwable {
+        return (Object) ALLOCATE.invokeExact(type);
     }
 
     /** Returns the JDK's internal {@code Unsafe}. */

@@ -10,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives objects the classes, and classes the names, that they have on a real JVM; see {@link Originals}. */
 public final class ReflectiveNames {
+    private static final Module JAVA_BASE = Object.class.getModule();
+
     private ReflectiveNames() {}
 
     @Replaces(value = Object.class, since = COMPLETE_JDK)
     public static Class<?> getClass(Object object) {
-        return Originals.visible(object.getClass());
+        Class<?> type = object.getClass();
+        return type.getModule() == JAVA_BASE ? type : Originals.visible(type);
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)

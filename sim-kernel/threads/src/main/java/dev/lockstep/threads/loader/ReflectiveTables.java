@@ -88,8 +88,7 @@ public final class ReflectiveTables {
 
     @ReplacesInternal(value = "sun/misc/Unsafe", since = COMPLETE_JDK)
     public static Object allocateInstance(Object unsafe, Class<?> type) throws Throwable {
-        return Privileged.call(
-                unsafe, "allocateInstance", new Class<?>[] {Class.class}, Originals.copyOfHashTable(type));
+        return Privileged.allocate(Originals.copyOfHashTable(type));
     }
 
     @ReplacesInternal(value = FACTORY, since = COMPLETE_JDK)

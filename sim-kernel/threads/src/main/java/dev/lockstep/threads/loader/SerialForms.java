@@ -156,7 +156,7 @@ public final class SerialForms {
     /** Returns an instance of the original class with the same fields. */
     private static Object asOriginal(Object substitute) throws Throwable {
         Class<?> original = Originals.visible(substitute.getClass());
-        Object twin = Privileged.call(Privileged.unsafe(), "allocateInstance", new Class<?>[] {Class.class}, original);
+        Object twin = Privileged.allocate(original);
         for (Class<?> type = original; type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
