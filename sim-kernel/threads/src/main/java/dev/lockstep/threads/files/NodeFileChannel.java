@@ -23,7 +23,12 @@ final class NodeFileChannel extends FileChannel {
     private final OpenFile file;
     private final boolean isInterruptible;
 
+    /** Libraries read this field of the JDK's channel by reflection. */
+    @SuppressWarnings("UnusedVariable")
+    private final GuestFileDescriptor fd;
+
     NodeFileChannel(OpenFile file, boolean isInterruptible) {
+        fd = new GuestFileDescriptor(file, this);
         this.file = file;
         this.isInterruptible = isInterruptible;
     }

@@ -255,7 +255,8 @@ final class CallRewriter {
         };
         MethodInsnNode call =
                 new MethodInsnNode(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
-        if (target.getTag() == H_INVOKESPECIAL || replacementOf(new MethodNode(), call) == null) {
+        if (target.getTag() == H_INVOKESPECIAL
+                || (replacementOf(new MethodNode(), call) == null && !MonitorRewriter.needsBridge(type, call, path))) {
             return null;
         }
         boolean isConstructor = target.getTag() == H_NEWINVOKESPECIAL;

@@ -88,6 +88,12 @@ public class GuestThread implements Runnable {
     @Nullable
     Object inheritableThreadLocals;
 
+    /** Libraries that copy {@code Striped64} or {@code ThreadLocalRandom} reach these three through {@code Unsafe}. */
+    long threadLocalRandomSeed;
+
+    int threadLocalRandomProbe = 0x9e3779b9;
+    int threadLocalRandomSecondarySeed;
+
     private final @Nullable Runnable task;
     private final GuestThreadGroup group;
     private String name;
