@@ -104,7 +104,7 @@ class DeterminismCheckTest {
         @Override
         public EventReport report(long event) {
             String text = event == 0 || event > events ? null : "event " + event + " of " + events;
-            return new EventReport(text, 0, null, List.of(), List.of(), false);
+            return new EventReport(text, 0, null, List.of(), List.of(), false, EventDetails.NONE);
         }
 
         @Override

@@ -52,6 +52,11 @@ public interface ExternalSystem<O extends Record> {
      */
     List<String> notes(O options, String overrides);
 
+    /** Returns warnings about the way in which a node with these options is started. Overrides have their own. */
+    default List<String> launchNotes(O options, Cluster cluster) {
+        return List.of();
+    }
+
     /** What the nodes have been exposed to. */
     enum Faults {
         /** There was no fault, and the network loses no messages. */

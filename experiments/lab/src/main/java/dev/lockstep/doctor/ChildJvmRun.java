@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,10 @@ public final class ChildJvmRun implements ComparedRun {
     private static final int MAX_STARTS = 40;
 
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,3})");
+    private static final Pattern INHERITED =
+            Pattern.compile("--(add-(opens|exports|reads|modules)|enable-native-access)=.*|--enable-preview|-Xss.*"
+                    + "|-(ea|da|enableassertions|disableassertions)(:.*)?"
+                    + "|-D(lockstep\\.(continuations|callbackBudget)=|(?!lockstep\\.|com\\.sun\\.management\\.)).*");
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final long MIN_MEGABYTES = 512;
 
@@ -55,16 +60,25 @@ public final class ChildJvmRun implements ComparedRun {
      * @param classPath the class path of Lockstep
      * @param mainClass a main class that follows the protocol of {@link ChildProcess}
      * @param arguments the arguments of the main class
+     * @param loaded receives the classes that the first JVM loads
      * @throws ChildFailedException if a JVM exits during startup
      */
     public static List<ComparedRun> start(
-            List<JvmProfile> machines, Path otherJdk, String classPath, String mainClass, List<String> arguments) {
+            List<JvmProfile> machines,
+            Path otherJdk,
+            String classPath,
+            String mainClass,
+            List<String> arguments,
+            LoadedClasses loaded) {
         List<ComparedRun> sides = new ArrayList<>();
         String referenceOrder = "";
         try {
             for (JvmProfile machine : machines) {
                 Path jdk = machine == JvmProfile.OTHER ? otherJdk : ownJdk();
                 List<String> command = command(machine, jdk, classPath, mainClass, arguments);
+                if (sides.isEmpty()) {
+                    command.add(1, loaded.option());
+                }
                 ChildJvmRun side = new ChildJvmRun(machine, command);
                 for (int i = 1;
                         machine == JvmProfile.OTHER && side.firstOfSet.equals(referenceOrder) && i < MAX_STARTS;
@@ -108,6 +122,7 @@ public final class ChildJvmRun implements ComparedRun {
         long megabytes = Math.max(MIN_MEGABYTES, Runtime.getRuntime().maxMemory() / BYTES_PER_MEGABYTE / 2);
         List<String> command = new ArrayList<>();
         command.add(jdk.resolve("bin").resolve("java").toString());
+        command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(List.of(
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:+IgnoreUnrecognizedVMOptions",
@@ -117,6 +132,11 @@ public final class ChildJvmRun implements ComparedRun {
         command.addAll(List.of("-D" + ChildProcess.PROPERTY + "=" + machine.name(), "-cp", classPath, mainClass));
         command.addAll(arguments);
         return command;
+    }
+
+    /** Returns the options of this JVM that the code under test may need. Those of a profile take precedence. */
+    static List<String> inherited(List<String> options) {
+        return options.stream().filter(INHERITED.asMatchPredicate()).toList();
     }
 
     @Override

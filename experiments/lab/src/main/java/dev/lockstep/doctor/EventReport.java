@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param story the causal trace, one sentence per element
  * @param calls the suspicious calls made so far
  * @param hostsThreads whether the run has a library with its own threads, whose classes the thread runtime rewrites
+ * @param details what the description omits
  */
 public record EventReport(
         @Nullable String event,
@@ -20,7 +21,8 @@ public record EventReport(
         @Nullable String cause,
         List<String> story,
         List<Call> calls,
-        boolean hostsThreads) {
+        boolean hostsThreads,
+        EventDetails details) {
 
     public EventReport {
         story = List.copyOf(story);

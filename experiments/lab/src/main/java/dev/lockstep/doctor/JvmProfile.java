@@ -20,7 +20,7 @@ public enum JvmProfile {
     OTHER(
             Long.MAX_VALUE,
             400 * 86_400 + 12_345,
-            "different identity hashes, Set.of order, locale, time zone, encoding, core count and GC; clock 400 days ahead; after a run with another seed",
+            "different identity hashes, Set.of order, locale, time zone, encoding, core count and GC; the protocol's clock 400 days ahead; after a run with another seed",
             "-XX:hashCode=0",
             "-XX:+UseSerialGC",
             "-XX:ActiveProcessorCount=1",

@@ -1,7 +1,12 @@
 package dev.lockstep.doctor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.EvictingQueue;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.random.Mix;
 import dev.lockstep.scenario.Run;
@@ -9,13 +14,16 @@ import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.story.EventWords;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Sentence;
 import dev.lockstep.trace.Dispatch;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /** Runs a scenario in a child JVM and reports the hashes of its events, block by block. */
 public final class RunReporter {
@@ -23,12 +31,16 @@ public final class RunReporter {
     private static final int BLOCK = 1 << 12;
     private static final long PRIOR_RUN_EVENTS = 200_000;
     private static final int SENTENCES = 12;
+    private static final int MAX_LOG_LINES = 20_000;
+    private static final int MAX_CONTENT_LENGTH = 100_000;
 
     private final Scenario scenario;
     private final long seed;
     private final Probes probes;
     private final BlockReceiver receiver;
     private final long[] hashes = new long[BLOCK];
+    private final Queue<String> log = EvictingQueue.create(MAX_LOG_LINES);
+    private long logLines;
     private int count;
     private long timeNanos;
     private long requestedEvent;
@@ -58,7 +70,7 @@ public final class RunReporter {
     }
 
     private EventReport run() {
-        Recording recording = Recording.followed(scenario, seed, this::follow);
+        Recording recording = Recording.followed(scenario, seed, this::follow, List.of(this::observe));
         if (!isReportRequested) {
             requestedEvent = receiver.take(block(ending(recording.result())));
         }
@@ -94,7 +106,13 @@ public final class RunReporter {
         Optional<Dispatch> event = number == 0 ? Optional.empty() : recording.event(number);
         if (event.isEmpty()) {
             return new EventReport(
-                    null, timeNanos, null, List.of(), calls(Long.MAX_VALUE, 0, -1), recording.dependsOnJdk());
+                    null,
+                    timeNanos,
+                    null,
+                    List.of(),
+                    calls(Long.MAX_VALUE, 0, -1),
+                    recording.dependsOnJdk(),
+                    details(""));
         }
         Dispatch reported = event.get();
         Optional<Dispatch> cause = reported.cause() > 0 ? recording.event(reported.cause()) : Optional.empty();
@@ -104,10 +122,28 @@ public final class RunReporter {
                 reported.timeNanos(),
                 cause.map(this::text).orElse(null),
                 story.subList(0, story.size() - 1).stream()
+                        // the run has continued to the end of its block
+                        .filter(sentence -> sentence.timeNanos() <= reported.timeNanos())
                         .map(sentence -> sentence.seconds() + "  " + sentence.text())
                         .toList(),
                 calls(number, reported.cause(), cause.map(Dispatch::node).orElse(-1)),
-                recording.dependsOnJdk());
+                recording.dependsOnJdk(),
+                details(reported.content()));
+    }
+
+    private void observe(long nanos, int node, ProtocolEvent event) {
+        if (event instanceof LogLine line) {
+            logLines++;
+            log.add(DurationText.formatNanos(nanos) + " node " + node + " [" + line.thread() + "] " + line.text());
+        }
+    }
+
+    private EventDetails details(Object content) {
+        return new EventDetails(
+                ContentText.of(content, MAX_CONTENT_LENGTH),
+                content instanceof SocketMessage packet ? HexFormat.of().formatHex(packet.payload()) : "",
+                logLines - log.size(),
+                List.copyOf(log));
     }
 
     private List<EventReport.Call> calls(long until, long cause, int node) {

@@ -37,6 +37,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     /** Error reasons beyond this number are counted together. */
     private static final int MAX_ERRORS = 100;
 
+    private static final int MAX_DETAILS = 3;
+
     /** A histogram takes about 60 kB, so with more clients than this, the per-client histograms are stored packed. */
     private static final int MAX_UNPACKED = 64;
 
@@ -191,7 +193,15 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         kinds.ended(cluster.replicas() + client, operation, endNanos, phases);
     }
 
-    private void countError(String kind) {
+    /** Messages often contain keys or ids, so only the first few details of a reason are listed, in parentheses. */
+    private void countError(String reason) {
+        String kind = reason;
+        int details = reason.endsWith(")") && !errors.containsKey(reason) ? reason.indexOf(" (") : -1;
+        if (details >= 0) {
+            String head = reason.substring(0, details) + " (";
+            boolean hasEnough = errors.subMap(head, head + Character.MAX_VALUE).size() >= MAX_DETAILS;
+            kind = hasEnough ? head + "other messages)" : reason;
+        }
         boolean isNamed = errors.containsKey(kind) || errors.size() < MAX_ERRORS;
         errors.merge(isNamed ? kind : "others", 1L, Long::sum);
     }

@@ -179,6 +179,14 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : List.of();
     }
 
+    /** Returns the {@link ExternalSystem#launchNotes}. Other protocols have none. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    List<String> launchNotes() {
+        return ungrouped() instanceof ExternalSystem<?> system
+                ? ((ExternalSystem<O>) system).launchNotes(options, cluster)
+                : List.of();
+    }
+
     /** Returns the default options, or for an {@link ExternalSystem} the simplest that define the same system. */
     @SuppressWarnings("unchecked") // a protocol has only one options type
     public O simplestOptions() {

@@ -8,6 +8,7 @@ import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -51,6 +52,13 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
             }
         }
         return byNode;
+    }
+
+    /** Returns the scenario's own deployment, followed by those of its overrides. */
+    public static List<Deployment<?>> allDeployments(Scenario scenario) {
+        List<Deployment<?>> all = new ArrayList<>(List.of(scenario.deployment()));
+        ofOverridden(scenario).values().forEach(replica -> all.addAll(replica.deployments.values()));
+        return all;
     }
 
     /**

@@ -373,6 +373,10 @@ public record Scenario(
                     + " does not support preloading: the store begins empty, without the workload's " + expected);
         }
         notes.addAll(deployment().notes(String.valueOf(overrides)));
+        ReplicaSettings.allDeployments(this).stream()
+                .flatMap(deployment -> deployment.launchNotes().stream())
+                .distinct()
+                .forEach(notes::add);
         notes.addAll(PlacementNotes.of(this));
         notes.addAll(presetWarnings());
         if (targetsMissingLeader()) {

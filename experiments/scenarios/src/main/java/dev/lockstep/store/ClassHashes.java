@@ -94,10 +94,8 @@ public final class ClassHashes {
 
     @SuppressWarnings("unchecked")
     private static <O extends Record> List<Path> classPath(ExternalSystem<O> system, Scenario scenario) {
-        Set<Record> options = new LinkedHashSet<>(List.of(scenario.options()));
-        for (ReplicaSettings replica : ReplicaSettings.ofOverridden(scenario).values()) {
-            replica.deployments().values().forEach(deployment -> options.add(deployment.options()));
-        }
+        Set<Record> options = new LinkedHashSet<>();
+        ReplicaSettings.allDeployments(scenario).forEach(deployment -> options.add(deployment.options()));
         return options.stream()
                 .flatMap(one -> system.classPathOf((O) one).stream())
                 .map(Path::of)

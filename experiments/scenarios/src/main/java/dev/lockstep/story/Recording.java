@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
@@ -162,9 +163,16 @@ public final class Recording {
      */
     @Internal
     public static Recording followed(Scenario scenario, long seed, Predicate<Dispatch> follower) {
+        return followed(scenario, seed, follower, List.of());
+    }
+
+    /** Like {@link #followed(Scenario, long, Predicate)}, with further observers. */
+    @Internal
+    public static Recording followed(
+            Scenario scenario, long seed, Predicate<Dispatch> follower, List<Observer> observers) {
         EventRecorder recorder =
                 new EventRecorder(RecordingBudget.defaultCapacity(), new NotableEvents(ViolationScope.of(null)));
-        Run run = Runner.prepare(scenario, seed, List.of(recorder));
+        Run run = Runner.prepare(scenario, seed, Lists.asList(recorder, observers.toArray(Observer[]::new)));
         DispatchListener listener = new ForwardingRecorder(recorder, event -> {
             if (!follower.test(event)) {
                 run.observedSimulation().stop();

@@ -9,6 +9,7 @@ import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -76,8 +77,17 @@ final class ExitReporter implements NodeWrapper {
         // tables show only the beginning, where wrapper exceptions would hide the cause
         String cause = WRAPPERS.matcher(error).replaceFirst("");
         return exit.identified(
-                exit.getMessage() + (log.isEmpty() ? ", and has logged nothing" : ", after logging: " + cause + log),
+                exit.getMessage()
+                        + (log.isEmpty() ? ", and has logged nothing" : ", after logging: " + cause + log)
+                        + possibleGap(exit),
                 exit.getMessage() + ": " + VARIABLE_TEXT.matcher(error).replaceAll(""));
+    }
+
+    /** Returns a line on something that is not simulated and may have led to the exit, or an empty string. */
+    private static String possibleGap(ProcessExit exit) {
+        return Arrays.stream(exit.getSuppressed())
+                .map(gap -> "\n    The cause may be an earlier call that cannot be simulated: " + gap.getMessage())
+                .collect(Collectors.joining());
     }
 
     /**

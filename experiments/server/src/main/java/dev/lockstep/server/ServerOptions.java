@@ -4,6 +4,7 @@ import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.Unquoted;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OptionChecks;
+import dev.lockstep.threads.JvmOptions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of the protocol {@code server}. The page docs/whole-servers.md describes them.
@@ -25,6 +27,9 @@ import java.util.regex.PatternSyntaxException;
  * @param shortTransfers the inverse of the probability that a read or write transfers only a part; 0 for never
  * @param durableNewFiles whether the sync of a new file also guarantees its directory entry
  * @param voters the servers of each group that count towards a quorum; empty means all
+ * @param jvmOptions the options of the JVM of each server and client; null for none
+ * @param environment the environment variables of each server and client; null for none
+ * @param spinLimit how long a thread may run without waiting; null for the default of the runtime
  */
 @Internal
 public record ServerOptions(
@@ -43,7 +48,10 @@ public record ServerOptions(
         int socketBufferBytes,
         int shortTransfers,
         boolean durableNewFiles,
-        List<Integer> voters) {
+        List<Integer> voters,
+        @Nullable List<String> jvmOptions,
+        @Unquoted @Nullable Map<String, String> environment,
+        @Nullable Duration spinLimit) {
 
     static final ServerOptions DEFAULTS = new ServerOptions(
             List.of(),
@@ -61,7 +69,10 @@ public record ServerOptions(
             256 * 1024,
             0,
             true,
-            List.of());
+            List.of(),
+            null,
+            null,
+            null);
 
     /**
      * The clients.
@@ -118,6 +129,12 @@ public record ServerOptions(
         files = sorted(files);
         resources = sorted(resources);
         voters = List.copyOf(voters);
+        // null is not written, so a scenario without these options keeps its hash
+        jvmOptions = jvmOptions == null || jvmOptions.isEmpty() ? null : List.copyOf(jvmOptions);
+        environment = environment == null || environment.isEmpty() ? null : sorted(environment);
+        if (spinLimit != null) {
+            OptionChecks.requirePositive("spinLimit", spinLimit);
+        }
         OptionChecks.requireAtLeast("quorum", quorum, 0);
         OptionChecks.requireNotNegative("finalReads", finalReads);
         OptionChecks.requireAtLeast("preemption", preemption, 0);
@@ -146,7 +163,23 @@ public record ServerOptions(
                 socketBufferBytes,
                 shortTransfers,
                 durableNewFiles,
-                voters);
+                voters,
+                jvmOptions,
+                environment,
+                spinLimit);
+    }
+
+    /** Returns the JVM options of a node. */
+    public JvmOptions jvmOptionsOf(int node, int servers) {
+        return JvmOptions.parse(jvmOptions(Placeholders.of(variables, node, servers)));
+    }
+
+    List<String> jvmOptions(Placeholders placeholders) {
+        return jvmOptions == null ? List.of() : placeholders.expand("jvmOptions", jvmOptions);
+    }
+
+    Map<String, String> environment(Placeholders placeholders) {
+        return environment == null ? Collections.emptyMap() : placeholders.expand("environment", environment);
     }
 
     private static Map<String, String> sorted(Map<String, String> map) {

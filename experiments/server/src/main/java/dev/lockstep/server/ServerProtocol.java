@@ -22,6 +22,7 @@ import dev.lockstep.server.guest.ServerProcess;
 import dev.lockstep.server.real.ChildProcesses;
 import dev.lockstep.server.real.Launch;
 import dev.lockstep.threads.GuestProgram;
+import dev.lockstep.threads.JvmOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +73,8 @@ public final class ServerProtocol
         var unusedJars = Placeholders.of(options.variables()).expand("jars", options.jars());
         var unusedCommand = command(options, placeholders);
         var unusedProperties = placeholders.expand("properties", options.properties());
+        var unusedJvmOptions = options.jvmOptionsOf(0, cluster.replicas());
+        options.environment(placeholders).forEach(JvmOptions::requireVariable);
         var unusedSettings =
                 placeholders.expand("client.settings", options.client().settings());
     }
@@ -87,8 +90,9 @@ public final class ServerProtocol
         String templates = templatesOfServers(ofReplica);
         ofReplica.variables().forEach((name, value) -> {
             if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
-                throw new IllegalArgumentException("options.variables." + name + "=" + value
-                        + " must be used in jars, mainClass, arguments, properties, files or resources");
+                throw new IllegalArgumentException(
+                        "options.variables." + name + "=" + value
+                                + " must be used in jars, mainClass, arguments, jvmOptions, environment, properties, files or resources");
             }
         });
     }
@@ -98,6 +102,8 @@ public final class ServerProtocol
                         options.jars(),
                         options.mainClass(),
                         options.arguments(),
+                        String.valueOf(options.jvmOptions()),
+                        String.valueOf(options.environment()),
                         options.properties(),
                         options.files(),
                         options.resources(),
@@ -161,14 +167,19 @@ public final class ServerProtocol
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
         Placeholders placeholders = Placeholders.of(options.variables(), node, cluster.replicas());
-        Map<String, String> properties = placeholders.expand("properties", options.properties());
+        List<String> jvmOptions =
+                new ArrayList<>(options.jvmOptionsOf(node, cluster.replicas()).forRealProcess());
+        placeholders
+                .expand("properties", options.properties())
+                .forEach((name, value) -> jvmOptions.add("-D" + name + "=" + value));
+        Map<String, String> environment = options.environment(placeholders);
         if (cluster.isClient(node)) {
             ClientPlan plan = plan(options, cluster, node, placeholders);
-            return new Launch(classPath(options), properties, plan.className(), Frames.of(plan));
+            return new Launch(classPath(options), jvmOptions, environment, plan.className(), Frames.of(plan));
         }
         requireMainClass(options);
         ServerCommand command = command(options, placeholders);
-        return new Launch(classPath(options), properties, command.mainClass(), Frames.of(command));
+        return new Launch(classPath(options), jvmOptions, environment, command.mainClass(), Frames.of(command));
     }
 
     private static ClientPlan plan(ServerOptions options, Cluster cluster, int node, Placeholders placeholders) {
@@ -217,16 +228,34 @@ public final class ServerProtocol
         } catch (InvalidInputException e) {
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
-        for (Map.Entry<String, String> property :
-                placeholders.expand("properties", options.properties()).entrySet()) {
-            program = program.withProperty(property.getKey(), property.getValue());
-        }
-        return new ExitReporter(program.withHosts(cluster.size())
+        return new ExitReporter(launched(program, options, placeholders)
+                .withHosts(cluster.size())
                 .withPreemption(options.preemption())
                 .withSocketBuffer(options.socketBufferBytes())
                 .withShortTransfers(options.shortTransfers())
                 .withDurableNewFiles(options.durableNewFiles())
                 .node());
+    }
+
+    private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
+        GuestProgram program = main.withJvmOptions(options.jvmOptions(placeholders));
+        for (Map.Entry<String, String> property :
+                placeholders.expand("properties", options.properties()).entrySet()) {
+            program = program.withProperty(property.getKey(), property.getValue());
+        }
+        for (Map.Entry<String, String> variable :
+                options.environment(placeholders).entrySet()) {
+            program = program.withEnvironmentVariable(variable.getKey(), variable.getValue());
+        }
+        Duration spinLimit = options.spinLimit();
+        return spinLimit == null ? program : program.withSpinLimit(spinLimit);
+    }
+
+    @Override
+    public List<String> launchNotes(ServerOptions options, Cluster cluster) {
+        return options.jvmOptionsOf(0, cluster.replicas()).notes().stream()
+                .map(note -> "options.jvmOptions: " + note)
+                .toList();
     }
 
     @Override

@@ -16,12 +16,14 @@ import dev.lockstep.doctor.ChildProcess;
 import dev.lockstep.doctor.ComparedRun;
 import dev.lockstep.doctor.DeterminismCheck;
 import dev.lockstep.doctor.JvmProfile;
+import dev.lockstep.doctor.LoadedClasses;
 import dev.lockstep.probe.CallLocation;
 import dev.lockstep.probe.CallScanner;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.server.ServerOptions;
 import dev.lockstep.store.Installation;
 import java.io.File;
 import java.nio.file.Files;
@@ -40,7 +42,8 @@ import picocli.CommandLine.Parameters;
         name = "doctor",
         description = "Check determinism by running a scenario in differently configured JVMs. If the runs"
                 + " diverge, show the first differing event, its causes, and suspicious calls in the"
-                + " protocol and its libraries.%n",
+                + " protocol and its libraries. For a server or a library with threads, also list what its"
+                + " class path uses that cannot be simulated.%n",
         footer = {
             "",
             "Examples:",
@@ -67,7 +70,7 @@ public final class DoctorCommand extends Subcommand {
     @Option(
             names = "--all",
             description = "List all suspicious calls in the protocol and its libraries, including those that were"
-                    + " not executed.")
+                    + " not executed, and all likely gaps.")
     private boolean all;
 
     public DoctorCommand(Terminal terminal) {
@@ -92,9 +95,18 @@ public final class DoctorCommand extends Subcommand {
         session.out().println("seed " + seed.value() + "   scenario " + changed.name());
         session.notes(List.of(changed));
         session.out().flush();
+        try (LoadedClasses loaded = new LoadedClasses()) {
+            return diagnose(changed, loaded);
+        }
+    }
+
+    private int diagnose(Scenario changed, LoadedClasses loaded) {
         List<Path> thirdPartyPaths = thirdPartyPaths(changed);
         try {
-            DeterminismCheck.Finding finding = examine(changed);
+            DeterminismCheck.Finding finding = examine(changed, loaded);
+            if (finding.first().hostsThreads()) {
+                printGaps(changed, loaded);
+            }
             List<CallLocation> suspects = finding.first().hostsThreads() ? List.of() : CallScanner.in(thirdPartyPaths);
             new DoctorReport(session.out(), !thirdPartyPaths.isEmpty(), suspects, all).print(finding);
             if (jdk != null && !finding.agrees() && finding.first().hostsThreads()) {
@@ -104,11 +116,19 @@ public final class DoctorCommand extends Subcommand {
             }
             return finding.agrees() ? ExitCode.HELD : ExitCode.FAILED;
         } catch (ChildFailedException e) {
+            if (changed.options() instanceof ServerOptions || e.errors().contains("cannot be simulated")) {
+                printGaps(changed, loaded);
+            }
             session.out().flush();
             boolean isBadInput = e.exitCode() == ExitCode.BAD_INPUT;
             session.err().println(isBadInput ? e.errors() : "lockstep: " + e.getMessage());
             return isBadInput ? ExitCode.BAD_INPUT : ExitCode.DEFECT;
         }
+    }
+
+    private void printGaps(Scenario changed, LoadedClasses loaded) {
+        LikelyGaps.of(changed, thirdPartyPaths(changed))
+                .print(session.out(), loaded.names(JvmClassPath.ofLockstep()), all);
     }
 
     /**
@@ -126,7 +146,7 @@ public final class DoctorCommand extends Subcommand {
         }
     }
 
-    private DeterminismCheck.Finding examine(Scenario changed) {
+    private DeterminismCheck.Finding examine(Scenario changed, LoadedClasses loaded) {
         List<String> classPath = new ArrayList<>(JvmClassPath.ofLockstep());
         onClassPath(changed)
                 .ifPresent(added -> classPath.removeIf(place -> absolute(place).equals(absolute(added))));
@@ -135,7 +155,8 @@ public final class DoctorCommand extends Subcommand {
                 jdk == null ? ChildJvmRun.ownJdk() : jdk,
                 String.join(File.pathSeparator, classPath),
                 DoctorProcess.class.getName(),
-                childArguments(changed));
+                childArguments(changed),
+                loaded);
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return new DeterminismCheck(sides, changed.duration().toNanos()).examine(progress);
         } finally {

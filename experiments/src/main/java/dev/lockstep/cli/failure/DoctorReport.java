@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.doctor.DeterminismCheck;
+import dev.lockstep.doctor.EventDetails;
 import dev.lockstep.doctor.EventReport;
 import dev.lockstep.doctor.EventReport.Call;
 import dev.lockstep.doctor.JvmProfile;
@@ -19,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -99,11 +101,21 @@ final class DoctorReport {
                 out.println("  The same event occurs at " + DurationText.formatNanos(second.timeNanos()) + " in JVM "
                         + (finding.other() + 1) + ".");
             }
+            printDifferences(first, second, finding.other() + 1);
         }
         if (first.event() == null && second != null) {
             printCausalTrace(finding.other() + 1, second);
         } else {
             printCausalTrace(1, first);
+        }
+    }
+
+    private void printDifferences(EventReport first, EventReport second, int otherJvm) {
+        boolean looksTheSame = Objects.equals(first.event(), second.event());
+        for (EventDetails.Difference difference : first.details().differences(second.details(), looksTheSame)) {
+            out.println(difference.heading() + ":");
+            out.println("  JVM 1  " + difference.first());
+            out.println("  JVM " + otherJvm + "  " + difference.second());
         }
     }
 
@@ -138,6 +150,9 @@ final class DoctorReport {
                         + ": " + shortened(second.get(name)));
             }
         }
+        if (finding.second() != null) {
+            printDifferences(finding.first(), finding.second(), finding.other() + 1);
+        }
     }
 
     private static String shortened(@Nullable JsonNode value) {
@@ -166,7 +181,7 @@ final class DoctorReport {
         }
         if (finding.first().hostsThreads()) {
             out.println(
-                    "Calls of the threaded guest are not listed: its threads, clocks and randomness are simulated.");
+                    "Calls of the threaded guest are not listed. All JVMs had today's date, so this does not show that the guest never reads it.");
         } else {
             printOthers(calls);
         }

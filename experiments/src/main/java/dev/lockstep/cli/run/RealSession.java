@@ -165,9 +165,10 @@ final class RealSession {
         }
         if (hasProcesses) {
             session.messages()
-                    .println("note: the clock starts once the servers serve. Only the simulation uses "
-                            + String.join(", ", Processes.SIMULATION_ONLY)
-                            + " and the options preemption, socketBufferBytes, shortTransfers and durableNewFiles");
+                    .println(
+                            "note: the clock starts once the servers serve. Only the simulation uses "
+                                    + String.join(", ", Processes.SIMULATION_ONLY)
+                                    + " and the options preemption, socketBufferBytes, shortTransfers, spinLimit and durableNewFiles");
         } else if (Runner.dependsOnJdk(simulated)) {
             session.messages()
                     .println(

@@ -58,8 +58,12 @@ record GuestClassPath(ClassLoader hostLoader, List<Class<?>> userClasses, List<J
                 hostLoader, userClasses, paths.stream().map(Jar::of).toList(), settings);
     }
 
+    GuestClassPath with(LoadSettings changed) {
+        return new GuestClassPath(hostLoader, userClasses, jars, changed);
+    }
+
     GuestClassPath inRun(int revision) {
-        return new GuestClassPath(hostLoader, userClasses, jars, settings.inRun(revision));
+        return with(settings.inRun(revision));
     }
 
     GuestClasses newClasses() {

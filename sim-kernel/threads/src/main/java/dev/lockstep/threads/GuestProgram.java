@@ -6,6 +6,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.net.TcpSettings;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ProcessLaunch;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
@@ -27,17 +28,20 @@ public final class GuestProgram {
     private final Class<? extends ThreadedGuest> main;
     private final List<Object> arguments;
     private final GuestClassPath classPath;
-    private final SortedMap<String, String> properties;
+    private final Launch launch;
     private final int preemptOneIn;
     private final Duration spinLimit;
     private final TcpSettings tcp;
     private final boolean hasDurableNewFiles;
 
+    /** What a start script would set. */
+    private record Launch(JvmOptions options, Map<String, String> properties, Map<String, String> environment) {}
+
     private GuestProgram(
             Class<? extends ThreadedGuest> main,
             List<Object> arguments,
             GuestClassPath classPath,
-            SortedMap<String, String> properties,
+            Launch launch,
             int preemptOneIn,
             Duration spinLimit,
             TcpSettings tcp,
@@ -45,7 +49,7 @@ public final class GuestProgram {
         this.main = main;
         this.arguments = arguments;
         this.classPath = classPath;
-        this.properties = properties;
+        this.launch = launch;
         this.preemptOneIn = preemptOneIn;
         this.spinLimit = spinLimit;
         this.tcp = tcp;
@@ -71,7 +75,7 @@ public final class GuestProgram {
                 main,
                 List.of(arguments),
                 GuestClassPath.of(main, List.of(arguments)),
-                new TreeMap<>(),
+                new Launch(JvmOptions.NONE, Map.of(), Map.of()),
                 0,
                 DEFAULT_SPIN_LIMIT,
                 TcpSettings.DEFAULT,
@@ -89,14 +93,46 @@ public final class GuestProgram {
         if (oneIn < 0) {
             throw new IllegalArgumentException("preemption=" + oneIn + " must be at least 0");
         }
-        return new GuestProgram(main, arguments, classPath, properties, oneIn, spinLimit, tcp, hasDurableNewFiles);
+        return new GuestProgram(main, arguments, classPath, launch, oneIn, spinLimit, tcp, hasDurableNewFiles);
     }
 
     /** Returns a copy with the given system property set on the node. Guests do not see the JVM's system properties. */
     public GuestProgram withProperty(String name, String value) {
-        SortedMap<String, String> extended = new TreeMap<>(properties);
-        extended.put(name, Objects.requireNonNull(value));
-        return new GuestProgram(main, arguments, classPath, extended, preemptOneIn, spinLimit, tcp, hasDurableNewFiles);
+        return with(new Launch(launch.options, extended(launch.properties, name, value), launch.environment));
+    }
+
+    /**
+     * Returns a copy with the given environment variable set on the node. Guests do not see the JVM's environment.
+     *
+     * @throws IllegalArgumentException if the name is not valid, or is that of a variable for JVM options
+     */
+    public GuestProgram withEnvironmentVariable(String name, String value) {
+        JvmOptions.requireVariable(name, value);
+        return with(new Launch(launch.options, launch.properties, extended(launch.environment, name, value)));
+    }
+
+    /**
+     * Returns a copy whose JVM has these options instead of the earlier ones. They affect no other program.
+     *
+     * <p>{@code --add-opens}, {@code --add-exports}, {@code -ea}, {@code -da} and {@code -D} are honoured; assertions are
+     * enabled by default, and {@link #withProperty} takes precedence. {@code -Xmx}, {@code -Xms} and {@code
+     * -XX:ActiveProcessorCount} set what {@link Runtime} reports. Options that tune the JVM or make it log have no effect.
+     *
+     * @throws IllegalArgumentException for any other option
+     */
+    public GuestProgram withJvmOptions(List<String> options) {
+        return with(new Launch(JvmOptions.parse(options), launch.properties, launch.environment));
+    }
+
+    private GuestProgram with(Launch changed) {
+        GuestClassPath path = classPath.with(changed.options.loadSettings());
+        return new GuestProgram(main, arguments, path, changed, preemptOneIn, spinLimit, tcp, hasDurableNewFiles);
+    }
+
+    private static Map<String, String> extended(Map<String, String> map, String name, String value) {
+        SortedMap<String, String> copy = new TreeMap<>(map);
+        copy.put(name, Objects.requireNonNull(value));
+        return copy;
     }
 
     /**
@@ -110,7 +146,7 @@ public final class GuestProgram {
         if (limit.isNegative() || limit.isZero()) {
             throw new IllegalArgumentException("spinLimit=" + limit + " must be positive");
         }
-        return new GuestProgram(main, arguments, classPath, properties, preemptOneIn, limit, tcp, hasDurableNewFiles);
+        return new GuestProgram(main, arguments, classPath, launch, preemptOneIn, limit, tcp, hasDurableNewFiles);
     }
 
     /**
@@ -151,12 +187,12 @@ public final class GuestProgram {
      * default, a torn power failure can lose the entry until the directory is synced, as {@code fsync(2)} allows.
      */
     public GuestProgram withDurableNewFiles(boolean isGuaranteed) {
-        return new GuestProgram(main, arguments, classPath, properties, preemptOneIn, spinLimit, tcp, isGuaranteed);
+        return new GuestProgram(main, arguments, classPath, launch, preemptOneIn, spinLimit, tcp, isGuaranteed);
     }
 
     private GuestProgram with(TcpSettings changed) {
         return new GuestProgram(
-                main, arguments, classPath, properties, preemptOneIn, spinLimit, changed, hasDurableNewFiles);
+                main, arguments, classPath, launch, preemptOneIn, spinLimit, changed, hasDurableNewFiles);
     }
 
     /**
@@ -173,14 +209,7 @@ public final class GuestProgram {
      */
     public GuestProgram withClassPath(List<Path> jars) {
         return new GuestProgram(
-                main,
-                arguments,
-                classPath.withJars(jars),
-                properties,
-                preemptOneIn,
-                spinLimit,
-                tcp,
-                hasDurableNewFiles);
+                main, arguments, classPath.withJars(jars), launch, preemptOneIn, spinLimit, tcp, hasDurableNewFiles);
     }
 
     /** Returns whether the guest's class path contains a class, without loading it. */
@@ -203,7 +232,13 @@ public final class GuestProgram {
     }
 
     Map<String, String> properties() {
-        return properties;
+        SortedMap<String, String> all = new TreeMap<>(launch.options.properties());
+        all.putAll(launch.properties);
+        return all;
+    }
+
+    ProcessLaunch launch() {
+        return launch.options.launch(launch.environment);
     }
 
     boolean hasDurableNewFiles() {

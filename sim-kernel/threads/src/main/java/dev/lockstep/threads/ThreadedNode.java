@@ -12,11 +12,13 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.threads.files.MappedFiles;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.SystemProperties;
+import dev.lockstep.threads.loader.CatchBlocks;
 import dev.lockstep.threads.net.Datagram;
 import dev.lockstep.threads.net.Segment;
 import dev.lockstep.threads.net.Tcp;
 import dev.lockstep.threads.scheduler.Hangs;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ProcessLaunch;
 import dev.lockstep.threads.scheduler.ShutdownHooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +133,10 @@ final class ThreadedNode implements NodeWrapper {
             toGuest = Boundary.toGuest(incarnation.loader());
             context.hostServices().onExit(new Exit(lease));
             incarnation.provide(SystemProperties.class, new SystemProperties(program.properties()));
+            incarnation.provide(ProcessLaunch.class, program.launch());
+            if (RuntimeFeature.COMPLETE_JDK.isIn(context)) {
+                incarnation.watchGaps(CatchBlocks.OF_GUESTS);
+            }
             tcp = Tcp.install(
                     incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);

@@ -96,6 +96,7 @@ public final class ClientProcess implements ThreadedGuest {
         if (!operation.isReadOnly()) {
             writtenKeys.add(operation.key());
         }
-        return pool.execute(invoke.operationId(), operation, !RuntimeFeature.TIMEOUT_AFTER_QUEUEING.isIn(revision));
+        return pool.execute(
+                invoke.operationId(), operation, !RuntimeFeature.TIMEOUT_AFTER_QUEUEING.isIn(revision), revision);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.guest;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
@@ -7,6 +8,7 @@ import dev.lockstep.protocol.Value;
 import dev.lockstep.server.ClientConfig;
 import dev.lockstep.server.OperationFailedException;
 import dev.lockstep.server.ServerClient;
+import dev.lockstep.threads.scheduler.Gaps;
 import java.lang.reflect.Constructor;
 import java.util.Deque;
 import java.util.Objects;
@@ -21,6 +23,8 @@ final class ConnectionPool {
     private static final String PADDING = "~";
 
     private static final String TIMEOUT = "timeout";
+    private static final int MAX_CAUSES = 10;
+    private static final int MAX_MESSAGE_LENGTH = 120;
 
     private final Constructor<? extends ServerClient> constructor;
     private final ClientConfig config;
@@ -38,13 +42,14 @@ final class ConnectionPool {
      *
      * @param countsQueueing whether the wait for a connection uses up the timeout. Under overload, nothing then succeeds
      */
-    ClientEvent execute(long id, KeyValueOperation operation, boolean countsQueueing) throws InterruptedException {
+    ClientEvent execute(long id, KeyValueOperation operation, boolean countsQueueing, int revision)
+            throws InterruptedException {
         long deadlineNanos = System.nanoTime() + config.timeout().toNanos();
         if (!permits.tryAcquire(config.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
             return new ClientEvent.Failed(id, "no free connection");
         }
         try {
-            Call call = new Call(id, operation, idle.pollFirst());
+            Call call = new Call(id, operation, idle.pollFirst(), RuntimeFeature.COMPLETE_JDK.isIn(revision));
             Thread thread = new Thread(call, "operation");
             thread.start();
             long remainingNanos = deadlineNanos - System.nanoTime();
@@ -89,6 +94,28 @@ final class ConnectionPool {
         return stored == null ? null : new Value(stored.replace(PADDING, ""), stored.length());
     }
 
+    /** Returns the message and the root cause of an exception in parentheses, or nothing if it has neither. */
+    private static String detailsOf(Exception thrown) {
+        Throwable root = thrown.getCause();
+        for (int depth = 0; root != null && root.getCause() != null && depth < MAX_CAUSES; depth++) {
+            root = root.getCause();
+        }
+        String message = Objects.requireNonNullElse(thrown.getMessage(), "");
+        if (root == null) {
+            return message.isBlank() ? "" : " (" + shortened(message) + ")";
+        }
+        // a wrapper without a message of its own repeats its cause
+        boolean isOwn = !message.isBlank() && !message.equals(String.valueOf(thrown.getCause()));
+        String cause = root.getClass().getSimpleName()
+                + (root.getMessage() == null ? "" : ": " + shortened(root.getMessage()));
+        return " (" + (isOwn ? shortened(message) + ", " : "") + "caused by " + cause + ")";
+    }
+
+    private static String shortened(String message) {
+        String line = message.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        return line.length() > MAX_MESSAGE_LENGTH ? line.substring(0, MAX_MESSAGE_LENGTH) + "..." : line;
+    }
+
     /** Closes in the background, because closing can block for as long as the network is down. */
     private static void discard(ServerClient client) {
         new Thread(
@@ -107,13 +134,15 @@ final class ConnectionPool {
     private final class Call implements Runnable {
         private final long id;
         private final KeyValueOperation operation;
+        private final boolean reportsMessages;
         private @Nullable ServerClient client;
         private @Nullable ClientEvent result;
         private boolean isConnected;
         private boolean isReusable;
         private boolean isFinished;
 
-        Call(long id, KeyValueOperation operation, @Nullable ServerClient client) {
+        Call(long id, KeyValueOperation operation, @Nullable ServerClient client, boolean reportsMessages) {
+            this.reportsMessages = reportsMessages;
             this.id = id;
             this.operation = operation;
             this.client = client;
@@ -128,12 +157,15 @@ final class ConnectionPool {
                     complete(new ClientEvent.Succeeded(id, apply(connection, operation)), true);
                 }
             } catch (OperationFailedException e) {
+                Gaps.rejectIfCauseOf(e);
                 complete(new ClientEvent.Failed(id, String.valueOf(e.getMessage())), isConnected);
             } catch (Exception e) {
+                Gaps.rejectIfCauseOf(e);
                 System.err.println(
                         (isConnected ? operation.kind() + " " + operation.key() : "connect") + " failed: " + e);
                 complete(
-                        unsuccessful(e.getClass().getSimpleName()), isConnected && client != null && client.isUsable());
+                        unsuccessful(e.getClass().getSimpleName(), reportsMessages ? detailsOf(e) : ""),
+                        isConnected && client != null && client.isUsable());
             }
         }
 
@@ -156,10 +188,10 @@ final class ConnectionPool {
             isReusable = isUsable;
         }
 
-        private ClientEvent unsuccessful(String reason) {
+        private ClientEvent unsuccessful(String reason, String details) {
             return isConnected
-                    ? new ClientEvent.Abandoned(id, reason)
-                    : new ClientEvent.Failed(id, reason + " in connect");
+                    ? new ClientEvent.Abandoned(id, reason + details)
+                    : new ClientEvent.Failed(id, reason + " in connect" + details);
         }
 
         /** Returns the result so far, and releases the connection. */
@@ -170,7 +202,7 @@ final class ConnectionPool {
             } else if (client != null) {
                 discard(client);
             }
-            return result != null ? result : unsuccessful(TIMEOUT);
+            return result != null ? result : unsuccessful(TIMEOUT, "");
         }
     }
 }

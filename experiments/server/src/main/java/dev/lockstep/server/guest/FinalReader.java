@@ -69,7 +69,8 @@ final class FinalReader {
             if (isSettled(reads[key])) {
                 continue;
             }
-            ClientEvent result = connection.execute(0, new KeyValueOperation.Get(keys.get(key)), true);
+            ClientEvent result =
+                    connection.execute(0, new KeyValueOperation.Get(keys.get(key)), true, services.runtimeRevision());
             if (!(result instanceof ClientEvent.Succeeded succeeded)) {
                 String reason = result instanceof ClientEvent.Failed failed
                         ? failed.reason()

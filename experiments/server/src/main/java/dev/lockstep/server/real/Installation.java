@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class Installation {
     /** Moves Lockstep's pipes to the descriptors 3 and 4. The new session keeps Ctrl-C away from the child. */
     private static final List<String> LAUNCHER =
-            List.of("setsid", "sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "lockstep-child");
+            List.of("setsid", "/bin/sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "lockstep-child");
 
     private static final List<String> SYSTEM_FILES = List.of(
             "/proc", "/sys", "/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/stdout", "/dev/stderr");
@@ -68,8 +68,7 @@ final class Installation {
 
     /** Returns the user's options for a JVM, and rejects those that would break its confinement. */
     static List<String> userOptions(Launch launch, List<String> jvmOptions) {
-        List<String> options = new ArrayList<>();
-        launch.properties().forEach((name, value) -> options.add("-D" + name + "=" + value));
+        List<String> options = new ArrayList<>(launch.jvmOptions());
         options.addAll(jvmOptions);
         for (String option : options) {
             if (!option.startsWith("-") || option.matches("-(cp|classpath|jar|-class-path.*)")) {
@@ -102,6 +101,7 @@ final class Installation {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(root(node).toFile());
         List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
+        builder.environment().putAll(launch.environment());
         return builder;
     }
 

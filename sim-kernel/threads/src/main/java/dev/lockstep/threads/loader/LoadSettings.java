@@ -2,26 +2,58 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.scheduler.PackageAccess;
+import java.util.List;
 
 /**
  * The settings that determine how a guest's classes are rewritten and defined. Only guests with equal settings share classes.
  *
  * @param revision the first {@link RuntimeRevision} that rewrites classes in the same way as that of the run
+ * @param access the packages of the JDK that the guest's JVM options export or open
+ * @param assertions the guest's switches, of which the last one for a scope counts
  */
-public record LoadSettings(int revision) {
-    public static final LoadSettings LATEST = new LoadSettings(RuntimeRevision.LATEST);
+public record LoadSettings(int revision, List<PackageAccess> access, List<Assertions> assertions) {
+    public static final LoadSettings LATEST = new LoadSettings(RuntimeRevision.LATEST, List.of(), List.of());
+
+    private static final String SUBPACKAGES = "...";
+
+    /**
+     * An {@code -ea} or {@code -da} option.
+     *
+     * @param scope a class, a package followed by three dots, or empty for the default
+     */
+    public record Assertions(String scope, boolean areEnabled) {}
 
     public LoadSettings {
         revision = RuntimeFeature.COMPLETE_JDK.isIn(revision) ? RuntimeRevision.LATEST : RuntimeRevision.FIRST;
+        access = List.copyOf(access);
+        assertions = List.copyOf(assertions);
     }
 
     /** Returns a copy for a run with the given revision. */
     public LoadSettings inRun(int runRevision) {
-        return new LoadSettings(runRevision);
+        return new LoadSettings(runRevision, access, assertions);
     }
 
     /** Returns whether classes are rewritten for {@link RuntimeFeature#COMPLETE_JDK}. */
     public boolean hasCompleteJdk() {
         return RuntimeFeature.COMPLETE_JDK.isIn(revision);
+    }
+
+    /** Applies the JVM options to one loader of guest classes, before it defines any. Other loaders are unaffected. */
+    public void applyTo(ClassLoader loader) {
+        access.forEach(granted -> JdkInternals.grant(granted, loader.getUnnamedModule()));
+        for (Assertions option : assertions) {
+            String scope = option.scope;
+            if (scope.isEmpty()) {
+                loader.setDefaultAssertionStatus(option.areEnabled);
+            } else if (scope.endsWith(SUBPACKAGES)) {
+                String name = scope.substring(0, scope.length() - SUBPACKAGES.length());
+                loader.setPackageAssertionStatus(name.isEmpty() ? null : name, option.areEnabled);
+            } else {
+                loader.setClassAssertionStatus(scope, option.areEnabled);
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.threads.scheduler;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.Services;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
@@ -8,6 +9,7 @@ import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,6 +30,10 @@ public final class Incarnation {
     final StaticsTable staticsTable;
     final GuestThreadGroup mainGroup = GuestThreadGroup.root();
     GuestThread.@Nullable UncaughtExceptionHandler defaultHandler;
+
+    /** Null in older revisions, in which only missing native code is recognized as the cause of a failure. */
+    @Nullable
+    Gaps gaps;
 
     private final Settings settings;
     private final Choices choices;
@@ -79,6 +85,11 @@ public final class Incarnation {
     /** Returns the incarnation of the calling guest thread. */
     public static Incarnation current() {
         return GuestRuntime.current().incarnation();
+    }
+
+    /** Rejects the guest from now on if it ends because of something that is not simulated. */
+    public void watchGaps(Gaps.Code code) {
+        gaps = new Gaps(this, code);
     }
 
     /** Adds a thread that starts in the next {@link #run}. */
@@ -161,6 +172,9 @@ public final class Incarnation {
         if (thrown instanceof IncompatibleClassChangeError && CallSites.namesSubstitute(thrown)) {
             throw fail(unsupported(CallSites.missingMember(thrown), scheduler.running(), thrown.getStackTrace()));
         }
+        if (gaps != null) {
+            gaps.caught(thrown);
+        }
         scheduler.running().lastCaught = thrown;
         scheduler.running().lastCaughtNanos = scheduler.nowNanos();
     }
@@ -213,6 +227,9 @@ public final class Incarnation {
 
     /** Reports an event to the observers. */
     public void emit(ProtocolEvent event) {
+        if (gaps != null && event instanceof LogLine line) {
+            gaps.logged(line);
+        }
         events.accept(event);
     }
 
@@ -247,13 +264,21 @@ public final class Incarnation {
 
     void end(Throwable cause) {
         if (!hasEnded()) {
-            Throwable nativeCall = NativeCode.among(cause);
-            failure = nativeCall == null
-                    ? cause
-                    : unsupported(
-                            String.valueOf(nativeCall.getMessage()), scheduler.running(), nativeCall.getStackTrace());
+            failure = Objects.requireNonNullElse(rejectionOf(cause), cause);
             scheduler.end();
         }
+    }
+
+    private @Nullable Throwable rejectionOf(Throwable cause) {
+        if (gaps != null) {
+            // the host reports these, while no thread runs
+            boolean isFromHost = cause instanceof InvariantViolation || cause instanceof UnsupportedGuestException;
+            return isFromHost ? null : gaps.rejectionOf(cause);
+        }
+        Throwable nativeCall = NativeCode.among(cause);
+        return nativeCall == null
+                ? null
+                : unsupported(String.valueOf(nativeCall.getMessage()), scheduler.running(), nativeCall.getStackTrace());
     }
 
     UnsupportedGuestException unsupported(String what, GuestThread thread, StackTraceElement[] stack) {

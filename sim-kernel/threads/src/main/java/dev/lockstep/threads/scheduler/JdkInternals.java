@@ -37,21 +37,31 @@ public final class JdkInternals {
 
     /** Has the effect of {@code --add-exports java.base/PACKAGE} for one module. Packages that this JDK lacks are skipped. */
     public static void exportTo(Module module, String... packages) {
-        Module base = Object.class.getModule();
         for (String name : packages) {
-            if (base.getPackages().contains(name) && !base.isExported(name, module)) {
-                try {
-                    privilegedLookup()
-                            .findVirtual(
-                                    Module.class,
-                                    "implAddExports",
-                                    MethodType.methodType(void.class, String.class, Module.class))
-                            .invoke(base, name, module);
-                } catch (Throwable e) {
-                    throw new UnsupportedGuestException("this JVM denies access to " + name + " (" + e
-                            + "): start it with --add-exports=java.base/" + name + "=ALL-UNNAMED");
-                }
-            }
+            grant(new PackageAccess("java.base", name, false), module);
+        }
+    }
+
+    /** Has the effect of {@code --add-exports} or {@code --add-opens} for one module, if this JDK has the package. */
+    public static void grant(PackageAccess access, Module module) {
+        if (!access.exists()) {
+            return;
+        }
+        Module owner = ModuleLayer.boot().findModule(access.module()).orElseThrow();
+        String name = access.packageName();
+        if (access.isOpen() ? owner.isOpen(name, module) : owner.isExported(name, module)) {
+            return;
+        }
+        try {
+            privilegedLookup()
+                    .findVirtual(
+                            Module.class,
+                            access.isOpen() ? "implAddOpens" : "implAddExports",
+                            MethodType.methodType(void.class, String.class, Module.class))
+                    .invoke(owner, name, module);
+        } catch (Throwable e) {
+            throw new UnsupportedGuestException(
+                    "this JVM denies access to " + name + " (" + e + "): start it with " + access.option());
         }
     }
 

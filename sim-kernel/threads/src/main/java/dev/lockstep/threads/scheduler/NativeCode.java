@@ -48,6 +48,10 @@ public final class NativeCode {
         }
     }
 
+    static boolean isAbsent(Throwable thrown) {
+        return thrown instanceof Absent;
+    }
+
     private static Absent loading(String method, String library) {
         return new Absent("it loads native code (java.lang." + method + ") from " + library);
     }
