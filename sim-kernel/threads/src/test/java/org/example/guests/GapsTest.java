@@ -302,6 +302,35 @@ class GapsTest {
         assertThatThrownBy(() -> Stage.run(Ends.class, how)).isInstanceOf(InvariantViolation.class);
     }
 
+    static final class ChecksAtStart extends Script {
+        private final String complaint;
+
+        ChecksAtStart(String complaint) {
+            this.complaint = complaint;
+        }
+
+        @Override
+        void run() throws InterruptedException {
+            try {
+                Binding.call();
+            } catch (LinkageError probe) {
+                say("absent");
+            }
+            Thread.sleep(1);
+            Logger.getLogger("server").severe(complaint);
+            System.exit(3);
+        }
+    }
+
+    @Test
+    void aLaterExitIsRejectedOnlyIfItComplainsOfTheMissingNativeCode() {
+        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native library is required"))
+                .isInstanceOf(UnsupportedGuestException.class)
+                .hasMessageContaining("loadLibrary");
+        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native transport has no port"))
+                .isInstanceOf(InvariantViolation.class);
+    }
+
     @Test
     void theRemedyWorks() {
         GuestProgram program = GuestProgram.of(Throws.class, "closed package").withJvmOptions(List.of(OPENS));

@@ -211,6 +211,7 @@ record Gap(Throwable thrown, String what, String remedy) {
     }
 
     /** Returns the JDK's class that a copy or a substitute stands for, or else the class itself. */
+    @SuppressWarnings("ReferenceEquality")
     static Class<?> originalOf(Class<?> type) {
         if (type.getName().startsWith(CallSites.COPY_PREFIX)) {
             Class<?> copied = load(

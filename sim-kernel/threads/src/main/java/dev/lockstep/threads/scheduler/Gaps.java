@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *       after the gap was logged as an error or in the last line.
  *   <li>The process exits at the instant at which its last log line has reported the gap: as an error, unless the
  *       process ends because nothing is left to run.
+ *   <li>Native code was missing, and the last error or the exception that ends the process says so in its own words.
  * </ul>
  */
 public final class Gaps {
@@ -40,6 +42,7 @@ public final class Gaps {
 
     private static final int MESSAGE_PREFIX = 80;
     private static final String RUNTIME = "dev.lockstep.threads.";
+    private static final Pattern NATIVE_WORDS = Pattern.compile("(?i:native (librar|code))|\\bJN[AI]\\b");
 
     private final Incarnation incarnation;
     private final Code code;
@@ -58,6 +61,11 @@ public final class Gaps {
     private @Nullable Seen justLogged;
 
     private @Nullable Seen lastWarnedOf;
+    private @Nullable Seen missingNativeCode;
+
+    /** The text of the last log line, if it is an error. */
+    private String lastError = "";
+
     private long loggedNanos;
 
     /** Examines the catch block that a frame, {@code start}, has just entered. */
@@ -150,6 +158,9 @@ public final class Gaps {
     @Nullable
     UnsupportedGuestException rejectionOf(Throwable failure) {
         Seen cause = among(failure);
+        if (cause == null && !(failure instanceof ProcessExit) && blamesNativeCode(failure.getMessage())) {
+            cause = missingNativeCode;
+        }
         return cause == null ? null : rejection(cause);
     }
 
@@ -187,14 +198,20 @@ public final class Gaps {
         if (seen.isEmpty() || isFrame) {
             return;
         }
-        justLogged = Lists.reverse(seen).stream()
+        Seen named = Lists.reverse(seen).stream()
                 .filter(gap -> gap.isIn(text))
                 .findFirst()
-                .orElseGet(() -> text.startsWith("Caused by: ") ? justLogged : justCaughtIn(text));
+                .orElse(null);
+        if (named != null || !text.startsWith("Caused by: ")) {
+            justLogged = named != null ? named : justCaughtIn(text);
+        }
+        loggedNanos = incarnation.scheduler.nowNanos();
+        lastError = line.level() == LogLine.Level.ERROR ? text : "";
         if (justLogged != null) {
-            loggedNanos = incarnation.scheduler.nowNanos();
             justLogged.isLoggedAsError = line.level() == LogLine.Level.ERROR;
             lastWarnedOf = line.level() == LogLine.Level.INFO ? lastWarnedOf : justLogged;
+            missingNativeCode =
+                    justLogged.gap.thrown() instanceof UnsatisfiedLinkError ? justLogged : missingNativeCode;
         }
     }
 
@@ -226,10 +243,23 @@ public final class Gaps {
                 && !hasCaughtAnother()) {
             throw incarnation.fail(rejection(last));
         }
+        Throwable caught = incarnation.justCaught();
+        if (missingNativeCode != null
+                && loggedNanos == incarnation.scheduler.nowNanos()
+                && blamesNativeCode(lastError)
+                && (caught == null || blamesNativeCode(caught.getMessage()))) {
+            throw incarnation.fail(rejection(missingNativeCode));
+        }
         Seen suspect = handled != null ? handled : lastWarnedOf;
         if (suspect != null) {
             exit.addSuppressed(new UnsupportedGuestException(suspect.gap.what() + ". " + suspect.gap.remedy()));
         }
+    }
+
+    private boolean blamesNativeCode(@Nullable String text) {
+        return missingNativeCode != null
+                && text != null
+                && NATIVE_WORDS.matcher(text).find();
     }
 
     private boolean hasCaughtAnother() {
@@ -281,6 +311,10 @@ public final class Gaps {
         }
         Seen first = new Seen(gap, incarnation.scheduler.running());
         seen.add(first);
+        if (gap.thrown() instanceof UnsatisfiedLinkError
+                && (missingNativeCode == null || missingNativeCode != lastWarnedOf)) {
+            missingNativeCode = first;
+        }
         return first;
     }
 
