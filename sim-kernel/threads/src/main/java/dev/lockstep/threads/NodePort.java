@@ -134,7 +134,7 @@ final class NodePort implements GuestServices, FileHost {
 
     @Override
     public void emit(ProtocolEvent event) {
-        report(toHost.copy(event, ProtocolEvent.class));
+        Incarnation.current().emit(toHost.copy(event, ProtocolEvent.class));
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.Gaps;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ProcessLaunch;
 import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
@@ -15,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * JVM.
  */
 public final class ProcessCalls {
-    private static final int PROCESSORS = 2;
-    private static final long HEAP_BYTES = 4L << 30;
-
     private ProcessCalls() {}
 
     @Replaces(System.class)
@@ -39,8 +38,10 @@ public final class ProcessCalls {
     }
 
     private static ProcessExit exitWith(int status) {
-        return new ProcessExit(
-                "it exits with status " + status, Incarnation.current().justCaught());
+        return Gaps.examine(
+                new ProcessExit(
+                        "it exits with status " + status, Incarnation.current().justCaught()),
+                status);
     }
 
     @Replaces(Runtime.class)
@@ -60,22 +61,22 @@ public final class ProcessCalls {
 
     @Replaces(Runtime.class)
     public static int availableProcessors(Runtime runtime) {
-        return PROCESSORS;
+        return ProcessLaunch.current().processors();
     }
 
     @Replaces(Runtime.class)
     public static long maxMemory(Runtime runtime) {
-        return HEAP_BYTES;
+        return ProcessLaunch.current().maxHeapBytes();
     }
 
     @Replaces(Runtime.class)
     public static long totalMemory(Runtime runtime) {
-        return HEAP_BYTES;
+        return ProcessLaunch.current().initialHeapBytes();
     }
 
     @Replaces(Runtime.class)
     public static long freeMemory(Runtime runtime) {
-        return HEAP_BYTES / 2;
+        return totalMemory(runtime) / 2;
     }
 
     @Replaces(ProcessHandle.class)

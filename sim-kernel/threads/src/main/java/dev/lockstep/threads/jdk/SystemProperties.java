@@ -1,10 +1,10 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ProcessLaunch;
 import dev.lockstep.threads.substitution.Replaces;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system properties of one incarnation, and the defaults derived from them. A guest has no environment variables.
+ * The system properties of one incarnation, and the defaults derived from them.
  */
 public final class SystemProperties {
     /** The properties copied from the host. They describe the JDK, on which a run depends anyway. */
@@ -118,12 +118,12 @@ public final class SystemProperties {
 
     @Replaces(System.class)
     public static @Nullable String getenv(String name) {
-        return null;
+        return getenv().get(name);
     }
 
     @Replaces(System.class)
     public static Map<String, String> getenv() {
-        return Collections.emptyMap();
+        return ProcessLaunch.current().environment();
     }
 
     @Replaces(System.class)

@@ -39,6 +39,7 @@ public final class GuestLoader extends ClassLoader {
                 "jdk.internal.ref",
                 "jdk.internal.invoke",
                 "sun.security.util");
+        classes.path().settings().applyTo(this);
     }
 
     /** Returns whether a class is one of Lockstep's that guests share with the host, as opposed to its guest code. */

@@ -92,6 +92,11 @@ public final class Datagram extends DatagramMessage {
     }
 
     @Override
+    public byte[] payload() {
+        return data.clone();
+    }
+
+    @Override
     public String ports() {
         return fromPort + ">" + toPort;
     }

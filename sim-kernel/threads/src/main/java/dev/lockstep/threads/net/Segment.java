@@ -105,6 +105,11 @@ public final class Segment implements SocketMessage {
     }
 
     @Override
+    public byte[] payload() {
+        return data.clone();
+    }
+
+    @Override
     public String ports() {
         return flow.fromPort + ">" + flow.toPort;
     }

@@ -139,7 +139,10 @@ public final class Scheduler {
             long spunNanos = thread.spunNanos + SLICE_NANOS;
             if (spunNanos > settings.spinLimitNanos()) {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
-                        + " ms of virtual time without waiting");
+                        + " ms of virtual time without waiting"
+                        + (RuntimeFeature.COMPLETE_JDK.isIn(settings.revision())
+                                ? "; if it would stop by itself, raise spinLimit"
+                                : ""));
             }
             for (long end = after(SLICE_NANOS); nowNanos < end; ) {
                 awaitThreads(end);
