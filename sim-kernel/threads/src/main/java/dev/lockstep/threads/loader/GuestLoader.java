@@ -42,6 +42,7 @@ public final class GuestLoader extends ClassLoader implements ClassPathFiles.Own
                 "jdk.internal.ref",
                 "jdk.internal.invoke",
                 "sun.security.util");
+        classes.path().settings().applyTo(this);
     }
 
     /** Returns whether a class is one of Lockstep's that guests share with the host, as opposed to its guest code. */

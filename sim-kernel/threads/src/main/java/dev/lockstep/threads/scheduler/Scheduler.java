@@ -166,7 +166,10 @@ public final class Scheduler {
             thread.spin.addSlice(SLICE_NANOS);
             if (thread.spin.exceeds(settings.spinLimitNanos(), threads())) {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
-                        + " ms of virtual time without waiting");
+                        + " ms of virtual time without waiting"
+                        + (RuntimeFeature.COMPLETE_JDK.isIn(settings.revision())
+                                ? "; if it would stop by itself, raise spinLimit"
+                                : ""));
             }
             for (long end = ClassLoading.defers(thread.spin.nanos) ? nowNanos : after(SLICE_NANOS); nowNanos < end; ) {
                 suspendUntil(end);
