@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.nio.charset.Charset;
@@ -42,6 +43,25 @@ public final class SystemProperties {
             Map.entry("user.language", "en"),
             Map.entry("user.country", "US"));
 
+    /** The further properties that every JVM has. */
+    private static final Map<String, String> OF_JVM = Map.ofEntries(
+            Map.entry("java.runtime.name", "OpenJDK Runtime Environment"),
+            Map.entry("java.specification.name", "Java Platform API Specification"),
+            Map.entry("java.specification.vendor", "Oracle Corporation"),
+            Map.entry("java.vm.specification.name", "Java Virtual Machine Specification"),
+            Map.entry("java.vm.specification.vendor", "Oracle Corporation"),
+            Map.entry("java.vm.info", "mixed mode"),
+            Map.entry("java.vendor.url", "https://openjdk.org/"),
+            Map.entry("java.library.path", "/usr/lib"),
+            Map.entry("sun.boot.library.path", "/jdk/lib"),
+            Map.entry("sun.java.launcher", "SUN_STANDARD"),
+            Map.entry("sun.management.compiler", "HotSpot 64-Bit Tiered Compilers"),
+            Map.entry("sun.cpu.endian", "little"),
+            Map.entry("sun.io.unicode.encoding", "UnicodeLittle"),
+            Map.entry("sun.jnu.encoding", "UTF-8"),
+            Map.entry("native.encoding", "UTF-8"),
+            Map.entry("jdk.debug", "release"));
+
     private Properties properties = new Properties();
 
     /** Creates the standard properties and applies the given overrides. */
@@ -49,6 +69,14 @@ public final class SystemProperties {
         OF_JDK.forEach(name -> properties.setProperty(name, System.getProperty(name)));
         new TreeMap<>(FIXED).forEach(properties::setProperty);
         given.forEach(properties::setProperty);
+    }
+
+    /** Adds the standard properties that older revisions lack, unless they were given. */
+    public void addDescriptionOfJvm() {
+        new TreeMap<>(OF_JVM).forEach(properties::putIfAbsent);
+        String version = properties.getProperty("java.version") + "+1";
+        properties.putIfAbsent("java.runtime.version", version);
+        properties.putIfAbsent("java.vm.version", version);
     }
 
     @Replaces(System.class)
@@ -138,18 +166,18 @@ public final class SystemProperties {
 
     @Replaces(Locale.class)
     public static Locale getDefault() {
-        return Locale.US;
+        return Localization.locale();
     }
 
     @Replaces(Locale.class)
     public static Locale getDefault(Locale.Category category) {
-        return getDefault();
+        return category == Locale.Category.DISPLAY ? Localization.displayLocale() : Localization.formatLocale();
     }
 
     @Replaces(String.class)
     @SuppressWarnings("AnnotateFormatMethod") // it is never called from source code
     public static String format(String format, Object... values) {
-        return String.format(getDefault(), format, values);
+        return String.format(Localization.formatLocale(), format, values);
     }
 
     @Replaces(String.class)

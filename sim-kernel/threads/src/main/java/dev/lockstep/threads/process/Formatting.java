@@ -1,0 +1,136 @@
+package dev.lockstep.threads.process;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.text.DateFormat;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.text.MessageFormat;
+import java.text.NumberFormat;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DecimalStyle;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Scanner;
+import java.util.logging.Level;
+
+/** Supplies the guest's locale and charset to the JDK methods that would use the machine's. */
+public final class Formatting {
+    /** Whether a class has its own {@code printf} or {@code format} without a locale, which must then be called. */
+    private static final ClassValue<Boolean> FORMATS_BY_ITSELF = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Arrays.stream(type.getMethods())
+                    .anyMatch(method -> !method.getDeclaringClass().getModule().isNamed()
+                            && (method.getName().equals("printf")
+                                    || method.getName().equals("format"))
+                            && Arrays.equals(
+                                    method.getParameterTypes(), new Class<?>[] {String.class, Object[].class}));
+        }
+    };
+
+    private Formatting() {}
+
+    @Replaces(value = PrintStream.class, delegates = true, since = COMPLETE_JDK)
+    public static PrintStream printf(PrintStream out, String format, Object[] values) {
+        return FORMATS_BY_ITSELF.get(out.getClass())
+                ? out.printf(format, values)
+                : out.printf(Localization.formatLocale(), format, values);
+    }
+
+    @Replaces(value = PrintStream.class, delegates = true, since = COMPLETE_JDK)
+    public static PrintStream format(PrintStream out, String format, Object[] values) {
+        return FORMATS_BY_ITSELF.get(out.getClass())
+                ? out.format(format, values)
+                : out.format(Localization.formatLocale(), format, values);
+    }
+
+    @Replaces(value = PrintWriter.class, delegates = true, since = COMPLETE_JDK)
+    public static PrintWriter printf(PrintWriter out, String format, Object[] values) {
+        return FORMATS_BY_ITSELF.get(out.getClass())
+                ? out.printf(format, values)
+                : out.printf(Localization.formatLocale(), format, values);
+    }
+
+    @Replaces(value = PrintWriter.class, delegates = true, since = COMPLETE_JDK)
+    public static PrintWriter format(PrintWriter out, String format, Object[] values) {
+        return FORMATS_BY_ITSELF.get(out.getClass())
+                ? out.format(format, values)
+                : out.format(Localization.formatLocale(), format, values);
+    }
+
+    @Replaces(value = MessageFormat.class, since = COMPLETE_JDK)
+    public static String format(String pattern, Object[] values) {
+        return new MessageFormat(pattern, Localization.formatLocale()).format(values);
+    }
+
+    @Replaces(value = ByteArrayOutputStream.class, delegates = true, since = COMPLETE_JDK)
+    public static String toString(ByteArrayOutputStream bytes) throws NoSuchMethodException {
+        return bytes.getClass().getMethod("toString").getDeclaringClass() == ByteArrayOutputStream.class
+                ? bytes.toString(StandardCharsets.UTF_8)
+                : String.valueOf(bytes);
+    }
+
+    @Replaces(value = DecimalStyle.class, since = COMPLETE_JDK)
+    public static DecimalStyle ofDefaultLocale() {
+        return DecimalStyle.of(Localization.formatLocale());
+    }
+
+    @Replaces(value = DateFormat.class, since = COMPLETE_JDK)
+    public static DateFormat getInstance() {
+        return DateFormat.getDateTimeInstance(DateFormat.SHORT, DateFormat.SHORT, Localization.formatLocale());
+    }
+
+    @Replaces(value = Scanner.class, since = COMPLETE_JDK)
+    public static Scanner reset(Scanner scanner) {
+        return scanner.reset().useLocale(Localization.formatLocale());
+    }
+
+    @Replaces(value = NumberFormat.class, since = COMPLETE_JDK)
+    public static NumberFormat getCompactNumberInstance() {
+        return NumberFormat.getCompactNumberInstance(Localization.formatLocale(), NumberFormat.Style.SHORT);
+    }
+
+    @Replaces(value = Date.class, since = COMPLETE_JDK)
+    public static String toLocaleString(Date date) {
+        return DateFormat.getDateTimeInstance(DateFormat.DEFAULT, DateFormat.DEFAULT, Localization.formatLocale())
+                .format(date);
+    }
+
+    /** Returns the English name in every locale. */
+    @Replaces(value = Level.class, since = COMPLETE_JDK)
+    public static String getLocalizedName(Level level) {
+        return level.getName();
+    }
+
+    /** Returns the symbols of a {@code DecimalFormat} that is created without them. */
+    public static DecimalFormatSymbols decimalSymbols() {
+        return DecimalFormatSymbols.getInstance(Localization.formatLocale());
+    }
+
+    /** Returns the pattern of a {@code DecimalFormat} that is created without one. */
+    public static String decimalPattern() {
+        return ((DecimalFormat) NumberFormat.getNumberInstance(Localization.formatLocale())).toPattern();
+    }
+
+    /** Completes a new scanner. */
+    public static void localizeScanner(Scanner scanner) {
+        scanner.useLocale(Localization.formatLocale());
+    }
+
+    /** Completes a new builder. */
+    public static void localizeBuilder(Calendar.Builder builder) {
+        builder.setLocale(Localization.locale());
+    }
+
+    /** Returns a formatter with the guest's locale. */
+    public static DateTimeFormatter localized(DateTimeFormatter formatter) {
+        return formatter.withLocale(Localization.formatLocale());
+    }
+}

@@ -1,0 +1,106 @@
+package dev.lockstep.threads.process;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.jdk.SystemProperties;
+import dev.lockstep.threads.scheduler.GuestRuntime;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
+
+/** The default locales and time zone of an incarnation. Unless the guest or its properties choose others, they are en-US and UTC. */
+public final class Localization {
+    private Locale general;
+    private Locale forDisplay;
+    private Locale forFormats;
+
+    /** Null until it is first needed, because a JVM reads {@code user.timezone} only then. */
+    private @Nullable TimeZone zone;
+
+    Localization(Map<String, String> properties) {
+        general = localeIn(properties, "", Locale.US);
+        forDisplay = localeIn(properties, ".display", general);
+        forFormats = localeIn(properties, ".format", general);
+    }
+
+    @SuppressWarnings("deprecation") // the replacement for the constructor needs JDK 19
+    private static Locale localeIn(Map<String, String> properties, String suffix, Locale fallback) {
+        String country = properties.getOrDefault("user.country" + suffix, fallback.getCountry());
+        return new Locale(
+                properties.getOrDefault("user.language" + suffix, fallback.getLanguage()),
+                properties.getOrDefault("user.region" + suffix, country),
+                properties.getOrDefault("user.variant" + suffix, fallback.getVariant()));
+    }
+
+    /** Returns the default locale. */
+    public static Locale locale() {
+        return hasOwn() ? current().general : Locale.US;
+    }
+
+    /** Returns the default locale for formats. */
+    public static Locale formatLocale() {
+        return hasOwn() ? current().forFormats : Locale.US;
+    }
+
+    /** Returns the default locale for names that are displayed. */
+    public static Locale displayLocale() {
+        return hasOwn() ? current().forDisplay : Locale.US;
+    }
+
+    /** Returns a copy of the default time zone. */
+    public static TimeZone timeZone() {
+        return hasOwn() ? (TimeZone) sharedZone().clone() : TimeZone.getTimeZone(ZoneOffset.UTC);
+    }
+
+    /** Returns the default time zone. */
+    public static ZoneId zoneId() {
+        return hasOwn() ? sharedZone().toZoneId() : ZoneOffset.UTC;
+    }
+
+    static TimeZone sharedZone() {
+        Localization own = current();
+        if (own.zone == null) {
+            String id = SystemProperties.getProperty("user.timezone");
+            own.zone = TimeZone.getTimeZone(id == null || id.isEmpty() ? "UTC" : id);
+            SystemProperties.setProperty("user.timezone", own.zone.getID());
+        }
+        return own.zone;
+    }
+
+    @Replaces(value = Locale.class, since = COMPLETE_JDK)
+    public static void setDefault(Locale locale) {
+        setDefault(Locale.Category.DISPLAY, locale);
+        setDefault(Locale.Category.FORMAT, locale);
+        current().general = locale;
+    }
+
+    @Replaces(value = Locale.class, since = COMPLETE_JDK)
+    public static void setDefault(Locale.Category category, Locale locale) {
+        Objects.requireNonNull(locale, "Can't set default locale to NULL");
+        switch (category) {
+            case DISPLAY -> current().forDisplay = locale;
+            case FORMAT -> current().forFormats = locale;
+        }
+    }
+
+    @Replaces(value = TimeZone.class, since = COMPLETE_JDK)
+    public static void setDefault(@Nullable TimeZone zone) {
+        current().zone = zone == null ? null : (TimeZone) zone.clone();
+    }
+
+    /** The host also calls guest code, such as {@code toString} for a report. */
+    private static boolean hasOwn() {
+        return GuestRuntime.isGuestThread()
+                && COMPLETE_JDK.isIn(Incarnation.current().revision());
+    }
+
+    private static Localization current() {
+        return Incarnation.current().service(Localization.class, () -> new Localization(Map.of()));
+    }
+}

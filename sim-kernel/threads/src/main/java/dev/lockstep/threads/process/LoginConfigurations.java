@@ -1,0 +1,68 @@
+package dev.lockstep.threads.process;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import javax.security.auth.Subject;
+import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import javax.security.auth.login.LoginException;
+import org.jspecify.annotations.Nullable;
+
+/** The JAAS configuration of an incarnation. */
+public final class LoginConfigurations {
+    private @Nullable Configuration installed;
+
+    private LoginConfigurations() {}
+
+    @Replaces(value = Configuration.class, since = COMPLETE_JDK)
+    public static void setConfiguration(@Nullable Configuration configuration) {
+        current().installed = configuration;
+    }
+
+    @Replaces(value = Configuration.class, since = COMPLETE_JDK)
+    public static Configuration getConfiguration() {
+        LoginConfigurations own = current();
+        if (own.installed == null) {
+            own.installed = new LoginFile();
+        }
+        return own.installed;
+    }
+
+    private static LoginConfigurations current() {
+        return Incarnation.current().service(LoginConfigurations.class, LoginConfigurations::new);
+    }
+
+    /** A login context that finds its configuration and its modules in the guest. */
+    @Replaces(value = LoginContext.class, since = COMPLETE_JDK)
+    @SuppressWarnings("this-escape") // only a field of the superclass is set
+    public static class GuestLoginContext extends LoginContext {
+        public GuestLoginContext(String name) throws LoginException {
+            this(name, null, null, null);
+        }
+
+        public GuestLoginContext(String name, Subject subject) throws LoginException {
+            this(name, subject, null, null);
+        }
+
+        public GuestLoginContext(String name, CallbackHandler handler) throws LoginException {
+            this(name, null, handler, null);
+        }
+
+        public GuestLoginContext(String name, Subject subject, CallbackHandler handler) throws LoginException {
+            this(name, subject, handler, null);
+        }
+
+        public GuestLoginContext(
+                String name,
+                @Nullable Subject subject,
+                @Nullable CallbackHandler handler,
+                @Nullable Configuration configuration)
+                throws LoginException {
+            super(name, subject, handler, configuration == null ? getConfiguration() : configuration);
+            JdkFields.set(LoginContext.class, this, "contextClassLoader", Plugins.loader());
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.lockstep.threads.process;
+
+import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
+
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.net.Authenticator;
+import java.net.ContentHandlerFactory;
+import java.net.CookieHandler;
+import java.net.FileNameMap;
+import java.net.InetAddress;
+import java.net.PasswordAuthentication;
+import java.net.ProxySelector;
+import java.net.SocketException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.rmi.server.RMIFailureHandler;
+import java.rmi.server.RMISocketFactory;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The defaults of {@code java.net} and {@code java.rmi} that a guest has set, except those that its URL connections start with. */
+public final class NetworkDefaults {
+    private @Nullable ProxySelector proxySelector = ProxySelector.of(null);
+    private @Nullable Authenticator authenticator;
+    private @Nullable CookieHandler cookieHandler;
+    private @Nullable FileNameMap fileNameMap;
+    private @Nullable ContentHandlerFactory contentHandlerFactory;
+    private @Nullable RMISocketFactory rmiSocketFactory;
+    private @Nullable RMIFailureHandler rmiFailureHandler;
+
+    private NetworkDefaults() {}
+
+    @Replaces(value = URLConnection.class, since = COMPLETE_JDK)
+    public static void setFileNameMap(@Nullable FileNameMap map) {
+        current().fileNameMap = map;
+    }
+
+    @Replaces(value = URLConnection.class, since = COMPLETE_JDK)
+    public static FileNameMap getFileNameMap() {
+        return Objects.requireNonNullElseGet(current().fileNameMap, URLConnection::getFileNameMap);
+    }
+
+    @Replaces(value = URLConnection.class, since = COMPLETE_JDK)
+    public static @Nullable String guessContentTypeFromName(String name) {
+        return getFileNameMap().getContentTypeFor(name);
+    }
+
+    @Replaces(value = URLConnection.class, since = COMPLETE_JDK)
+    public static void setContentHandlerFactory(@Nullable ContentHandlerFactory factory) {
+        if (current().contentHandlerFactory != null) {
+            throw new Error("factory already defined");
+        }
+        current().contentHandlerFactory = factory;
+    }
+
+    @Replaces(value = RMISocketFactory.class, since = COMPLETE_JDK)
+    public static void setSocketFactory(@Nullable RMISocketFactory factory) throws SocketException {
+        if (current().rmiSocketFactory != null) {
+            throw new SocketException("factory already defined");
+        }
+        current().rmiSocketFactory = factory;
+    }
+
+    @Replaces(value = RMISocketFactory.class, since = COMPLETE_JDK)
+    public static @Nullable RMISocketFactory getSocketFactory() {
+        return current().rmiSocketFactory;
+    }
+
+    @Replaces(value = RMISocketFactory.class, since = COMPLETE_JDK)
+    public static void setFailureHandler(@Nullable RMIFailureHandler handler) {
+        current().rmiFailureHandler = handler;
+    }
+
+    @Replaces(value = RMISocketFactory.class, since = COMPLETE_JDK)
+    public static @Nullable RMIFailureHandler getFailureHandler() {
+        return current().rmiFailureHandler;
+    }
+
+    private static NetworkDefaults current() {
+        return Incarnation.current().service(NetworkDefaults.class, NetworkDefaults::new);
+    }
+
+    /** The default proxy selector, which at first connects directly. */
+    public static final class Proxies {
+        private Proxies() {}
+
+        @Replaces(value = ProxySelector.class, since = COMPLETE_JDK)
+        public static void setDefault(@Nullable ProxySelector selector) {
+            current().proxySelector = selector;
+        }
+
+        @Replaces(value = ProxySelector.class, since = COMPLETE_JDK)
+        public static @Nullable ProxySelector getDefault() {
+            return current().proxySelector;
+        }
+    }
+
+    /** The default cookie handler. */
+    public static final class Cookies {
+        private Cookies() {}
+
+        @Replaces(value = CookieHandler.class, since = COMPLETE_JDK)
+        public static void setDefault(@Nullable CookieHandler handler) {
+            current().cookieHandler = handler;
+        }
+
+        @Replaces(value = CookieHandler.class, since = COMPLETE_JDK)
+        public static @Nullable CookieHandler getDefault() {
+            return current().cookieHandler;
+        }
+    }
+
+    /** The default authenticator. */
+    public static final class Passwords {
+        private Passwords() {}
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static void setDefault(@Nullable Authenticator authenticator) {
+            current().authenticator = authenticator;
+        }
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static @Nullable Authenticator getDefault() {
+            return current().authenticator;
+        }
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static @Nullable PasswordAuthentication requestPasswordAuthentication(
+                @Nullable InetAddress address, int port, String protocol, String prompt, String scheme) {
+            return requestPasswordAuthentication(null, address, port, protocol, prompt, scheme);
+        }
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static @Nullable PasswordAuthentication requestPasswordAuthentication(
+                @Nullable String host,
+                @Nullable InetAddress address,
+                int port,
+                String protocol,
+                String prompt,
+                String scheme) {
+            return requestPasswordAuthentication(
+                    host, address, port, protocol, prompt, scheme, null, Authenticator.RequestorType.SERVER);
+        }
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static @Nullable PasswordAuthentication requestPasswordAuthentication(
+                @Nullable String host,
+                @Nullable InetAddress address,
+                int port,
+                String protocol,
+                String prompt,
+                String scheme,
+                @Nullable URL url,
+                Authenticator.RequestorType requestor) {
+            return requestPasswordAuthentication(null, host, address, port, protocol, prompt, scheme, url, requestor);
+        }
+
+        @Replaces(value = Authenticator.class, since = COMPLETE_JDK)
+        public static @Nullable PasswordAuthentication requestPasswordAuthentication(
+                @Nullable Authenticator given,
+                @Nullable String host,
+                @Nullable InetAddress address,
+                int port,
+                String protocol,
+                String prompt,
+                String scheme,
+                @Nullable URL url,
+                Authenticator.RequestorType requestor) {
+            Authenticator asked = given == null ? getDefault() : given;
+            return asked == null
+                    ? null
+                    : asked.requestPasswordAuthenticationInstance(
+                            host, address, port, protocol, prompt, scheme, url, requestor);
+        }
+    }
+}
