@@ -26,7 +26,8 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JMX stubs that hide the host JVM. Beans that a guest registers are discarded, and platform beans return constants.
+ * The JMX stubs of the revisions before {@code COMPLETE_JDK}, which the package {@code management} supersedes. Beans that a guest
+ * registers are discarded, and platform beans return constants.
  */
 public final class Management {
     private Management() {}

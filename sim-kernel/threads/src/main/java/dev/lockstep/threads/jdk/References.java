@@ -1,7 +1,9 @@
 package dev.lockstep.threads.jdk;
 
 import com.google.common.base.Suppliers;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.ref.Cleaner;
 import java.lang.ref.PhantomReference;
@@ -20,13 +22,34 @@ import org.jspecify.annotations.Nullable;
 public final class References {
     private static final Supplier<Cleaner> UNUSED_CLEANER = Suppliers.memoize(Cleaner::create);
 
+    private long collections;
+
     private References() {}
 
     @Replaces(System.class)
-    public static void gc() {}
+    public static void gc() {
+        current().collections++;
+    }
 
     @Replaces(Runtime.class)
-    public static void gc(Runtime runtime) {}
+    public static void gc(Runtime runtime) {
+        gc();
+    }
+
+    /** Returns the number of collections that the guest has requested. */
+    public static long collections() {
+        return current().collections;
+    }
+
+    @Replaces(value = System.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static void runFinalization() {}
+
+    @Replaces(value = Runtime.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static void runFinalization(Runtime runtime) {}
+
+    private static References current() {
+        return Incarnation.current().service(References.class, References::new);
+    }
 
     @Replaces(Cleaner.class)
     public static Cleaner create() {

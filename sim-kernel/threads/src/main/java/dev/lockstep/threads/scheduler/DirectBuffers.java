@@ -27,16 +27,33 @@ public final class DirectBuffers {
     private final Set<ByteBuffer> buffers = Collections.newSetFromMap(
             new MapMaker().concurrencyLevel(1).weakKeys().makeMap());
 
+    private long allocations;
+    private long allocatedBytes;
+
     private DirectBuffers() {}
 
     @Replaces(ByteBuffer.class)
     public static ByteBuffer allocateDirect(int capacity) {
         ByteBuffer buffer = ByteBuffer.allocateDirect(capacity);
-        Incarnation.current()
-                .service(DirectBuffers.class, DirectBuffers::new)
-                .buffers
-                .add(buffer);
+        DirectBuffers own = current();
+        own.buffers.add(buffer);
+        own.allocations++;
+        own.allocatedBytes += capacity;
         return buffer;
+    }
+
+    /** Returns the number of buffers that the guest has allocated, whether or not they have been collected. */
+    public static long allocations() {
+        return current().allocations;
+    }
+
+    /** Returns the total capacity of those buffers. */
+    public static long allocatedBytes() {
+        return current().allocatedBytes;
+    }
+
+    private static DirectBuffers current() {
+        return Incarnation.current().service(DirectBuffers.class, DirectBuffers::new);
     }
 
     /** Requires that no thread of the incarnation can run again. Freeing a buffer twice is harmless. */
