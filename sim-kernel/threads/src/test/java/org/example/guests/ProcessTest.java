@@ -29,9 +29,12 @@ import java.util.Map;
 import java.util.TimeZone;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.logging.LogManager;
+import java.util.logging.Logger;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.remote.JMXServiceURL;
 import javax.naming.Context;
 import javax.naming.InitialContext;
 import org.junit.jupiter.api.Test;
@@ -39,7 +42,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each incarnation is a process with its own identity and settings. */
 @Isolated("changes the JVM's default locale and time zone")
-@SuppressWarnings({"deprecation", "removal", "JdkObsolete", "JavaUtilDate", "DefaultLocale", "BanJNDI"})
+@SuppressWarnings({"deprecation", "removal", "DefaultCharset", "BanJNDI"})
 class ProcessTest {
     static final class SaysItsName extends Script {
         @Override
@@ -62,6 +65,18 @@ class ProcessTest {
         assertThat(new Stage(1, program, 1, 4).run().said).containsExactly("1@node-0");
     }
 
+    static final class CreatesJmxAddress extends Script {
+        @Override
+        void run() throws Exception {
+            say(new JMXServiceURL("rmi", null, 1099));
+        }
+    }
+
+    @Test
+    void aJmxAddressWithoutAHostNamesTheNode() {
+        assertThat(Stage.run(CreatesJmxAddress.class).said).containsExactly("service:jmx:rmi://node-0:1099");
+    }
+
     static final class ChangesSettings extends Script {
         @Override
         void run() throws Exception {
@@ -72,7 +87,8 @@ class ProcessTest {
                     new Timestamp(0),
                     CookieHandler.getDefault(),
                     ObjectInputFilter.Config.getSerialFilter(),
-                    server.isRegistered(name)));
+                    server.isRegistered(name),
+                    LogManager.getLogManager().addLogger(new Logger("own", null) {})));
             Locale.setDefault(Locale.JAPAN);
             TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
             CookieHandler.setDefault(new CookieManager());
@@ -93,7 +109,7 @@ class ProcessTest {
         List<Object> before = ofHost.get();
         assertThat(new Stage(1, GuestProgram.of(ChangesSettings.class), 2).run().said)
                 .hasSize(2)
-                .containsOnly("[en_US, 1970-01-01 00:00:00.0, null, null, false]");
+                .containsOnly("[en_US, 1970-01-01 00:00:00.0, null, null, false, true]");
         assertThat(ofHost.get()).isEqualTo(before);
     }
 

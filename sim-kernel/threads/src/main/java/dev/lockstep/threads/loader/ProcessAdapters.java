@@ -68,7 +68,15 @@ final class ProcessAdapters {
     private ProcessAdapters() {}
 
     /** Returns the code that replaces a call, or null if the call uses no such setting. */
-    static @Nullable InsnList adapt(MethodNode method, String owner, MethodInsnNode call) {
+    static @Nullable InsnList adapt(MethodNode method, Class<?> called, MethodInsnNode call) {
+        InsnList code = adaptAs(Type.getInternalName(called), method, call);
+        Class<?> parent = called.getSuperclass();
+        return code != null || parent == null || parent == Object.class || call.name.equals("<init>")
+                ? code
+                : adapt(method, parent, call);
+    }
+
+    private static @Nullable InsnList adaptAs(String owner, MethodNode method, MethodInsnNode call) {
         Map<String, Adapter> ofOwner = ADAPTERS.get(owner);
         Adapter adapter =
                 ofOwner == null ? null : ofOwner.get(call.name + call.desc.substring(0, call.desc.indexOf(')') + 1));
@@ -88,16 +96,15 @@ final class ProcessAdapters {
     }
 
     private static void addFormats() {
-        String[] numberFormats = {
-            "getInstance()",
-            "getNumberInstance()",
-            "getIntegerInstance()",
-            "getCurrencyInstance()",
-            "getPercentInstance()"
-        };
         Argument symbols = Argument.from(Formatting.class, "decimalSymbols");
-        add("java/text/NumberFormat", appending(FORMAT), numberFormats);
-        add("java/text/DecimalFormat", appending(FORMAT), numberFormats);
+        add(
+                "java/text/NumberFormat",
+                appending(FORMAT),
+                "getInstance()",
+                "getNumberInstance()",
+                "getIntegerInstance()",
+                "getCurrencyInstance()",
+                "getPercentInstance()");
         add("java/text/DecimalFormat", appending(symbols), "<init>(" + STRING + ")");
         add(
                 "java/text/DecimalFormat",
@@ -106,11 +113,14 @@ final class ProcessAdapters {
         add("java/text/DecimalFormatSymbols", appending(FORMAT), "<init>()", "getInstance()");
         add("java/text/DateFormatSymbols", appending(FORMAT), "<init>()", "getInstance()");
         add("java/text/MessageFormat", appending(FORMAT), "<init>(" + STRING + ")");
-        for (String owner : List.of("java/text/DateFormat", "java/text/SimpleDateFormat")) {
-            add(owner, appending(FORMAT), "getDateInstance(I)", "getTimeInstance(I)", "getDateTimeInstance(II)");
-            add(owner, appending(DEFAULT_STYLE, FORMAT), "getDateInstance()", "getTimeInstance()");
-            add(owner, appending(DEFAULT_STYLE, DEFAULT_STYLE, FORMAT), "getDateTimeInstance()");
-        }
+        add(
+                "java/text/DateFormat",
+                appending(FORMAT),
+                "getDateInstance(I)",
+                "getTimeInstance(I)",
+                "getDateTimeInstance(II)");
+        add("java/text/DateFormat", appending(DEFAULT_STYLE, FORMAT), "getDateInstance()", "getTimeInstance()");
+        add("java/text/DateFormat", appending(DEFAULT_STYLE, DEFAULT_STYLE, FORMAT), "getDateTimeInstance()");
         add("java/time/format/DateTimeFormatter", appending(FORMAT), "ofPattern(" + STRING + ")");
         add(
                 "java/time/format/DateTimeFormatter",
@@ -145,7 +155,6 @@ final class ProcessAdapters {
                 "getDisplayVariant()");
         add("java/util/Currency", appending(DISPLAY), "getSymbol()", "getDisplayName()");
         add("java/util/TimeZone", appending(DISPLAY), "getDisplayName()", "getDisplayName(ZI)");
-        add("java/util/SimpleTimeZone", appending(DISPLAY), "getDisplayName()", "getDisplayName(ZI)");
     }
 
     private static void addStreams() {

@@ -18,6 +18,7 @@ public final class VmOptions extends PlatformBean implements HotSpotDiagnosticMX
             "ObjectAlignmentInBytes",
             "UseCompactObjectHeaders",
             "ContendedPaddingWidth",
+            "UseEmptySlotsInSupers",
             "RestrictContended",
             "EnableContended");
 
@@ -54,6 +55,12 @@ public final class VmOptions extends PlatformBean implements HotSpotDiagnosticMX
         define(false, 0, "MaxDirectMemorySize");
         define(false, "", "OnError", "OnOutOfMemoryError");
         define(false, 2 << 20, "G1HeapRegionSize");
+        define(false, 240 << 20, "ReservedCodeCacheSize");
+        define(false, "18446744073709551615", "MaxMetaspaceSize");
+        define(false, "off", "NativeMemoryTracking");
+        define(false, -1, "ActiveProcessorCount");
+        define(false, 32, "MaxVectorSize");
+        define(false, 2, "UseAVX");
         define(false, 1024, "ThreadStackSize");
         define(false, 200, "MaxGCPauseMillis");
         define(false, 45, "InitiatingHeapOccupancyPercent");

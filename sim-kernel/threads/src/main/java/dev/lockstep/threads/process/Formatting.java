@@ -2,10 +2,13 @@ package dev.lockstep.threads.process;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import com.google.common.base.Throwables;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.charset.StandardCharsets;
 import java.text.DateFormat;
 import java.text.DecimalFormat;
@@ -40,28 +43,28 @@ public final class Formatting {
     @Replaces(value = PrintStream.class, delegates = true, since = COMPLETE_JDK)
     public static PrintStream printf(PrintStream out, String format, Object[] values) {
         return FORMATS_BY_ITSELF.get(out.getClass())
-                ? out.printf(format, values)
+                ? callOverride(PrintStream.class, "printf", out, format, values)
                 : out.printf(Localization.formatLocale(), format, values);
     }
 
     @Replaces(value = PrintStream.class, delegates = true, since = COMPLETE_JDK)
     public static PrintStream format(PrintStream out, String format, Object[] values) {
         return FORMATS_BY_ITSELF.get(out.getClass())
-                ? out.format(format, values)
+                ? callOverride(PrintStream.class, "format", out, format, values)
                 : out.format(Localization.formatLocale(), format, values);
     }
 
     @Replaces(value = PrintWriter.class, delegates = true, since = COMPLETE_JDK)
     public static PrintWriter printf(PrintWriter out, String format, Object[] values) {
         return FORMATS_BY_ITSELF.get(out.getClass())
-                ? out.printf(format, values)
+                ? callOverride(PrintWriter.class, "printf", out, format, values)
                 : out.printf(Localization.formatLocale(), format, values);
     }
 
     @Replaces(value = PrintWriter.class, delegates = true, since = COMPLETE_JDK)
     public static PrintWriter format(PrintWriter out, String format, Object[] values) {
         return FORMATS_BY_ITSELF.get(out.getClass())
-                ? out.format(format, values)
+                ? callOverride(PrintWriter.class, "format", out, format, values)
                 : out.format(Localization.formatLocale(), format, values);
     }
 
@@ -72,7 +75,8 @@ public final class Formatting {
 
     @Replaces(value = ByteArrayOutputStream.class, delegates = true, since = COMPLETE_JDK)
     public static String toString(ByteArrayOutputStream bytes) throws NoSuchMethodException {
-        return bytes.getClass().getMethod("toString").getDeclaringClass() == ByteArrayOutputStream.class
+        return bytes.getClass() == ByteArrayOutputStream.class
+                        || bytes.getClass().getMethod("toString").getDeclaringClass() == ByteArrayOutputStream.class
                 ? bytes.toString(StandardCharsets.UTF_8)
                 : String.valueOf(bytes);
     }
@@ -107,6 +111,19 @@ public final class Formatting {
     @Replaces(value = Level.class, since = COMPLETE_JDK)
     public static String getLocalizedName(Level level) {
         return level.getName();
+    }
+
+    /** Calls the guest's override. The build forbids a direct call, because the JDK's own method uses the machine's locale. */
+    private static <T> T callOverride(Class<T> type, String name, T out, String format, Object[] values) {
+        try {
+            return type.cast(MethodHandles.publicLookup()
+                    .findVirtual(type, name, MethodType.methodType(type, String.class, Object[].class))
+                    .asFixedArity()
+                    .invoke(out, format, values));
+        } catch (Throwable e) {
+            Throwables.throwIfUnchecked(e);
+            throw new IllegalStateException("cannot call " + name + " of " + out.getClass(), e);
+        }
     }
 
     /** Returns the symbols of a {@code DecimalFormat} that is created without them. */

@@ -28,10 +28,10 @@ public final class GuestProcess {
             NetworkDefaults.class,
             AccessControl.class,
             LoginConfigurations.class,
-            SaslMechanisms.class,
             SerialFilters.class,
             JdbcDrivers.class,
             NamingContexts.class,
+            LogManagers.class,
             JavaBeans.class);
 
     /** Linux's default {@code pid_max} on 64-bit machines. */

@@ -35,7 +35,7 @@ import javax.naming.spi.ObjectFactoryBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** JNDI with the providers on the guest's class path. The JDK's own providers reach the network, and are rejected. */
-@SuppressWarnings("JdkObsolete") // JNDI's environments are hash tables
+@SuppressWarnings("BanJNDI") // the lookups are the guest's own
 public final class NamingContexts {
     private static final Set<String> SCHEMES_OF_JDK = Set.of("dns", "ldap", "ldaps", "rmi");
     private static final List<String> SYSTEM_PROPERTIES = List.of(

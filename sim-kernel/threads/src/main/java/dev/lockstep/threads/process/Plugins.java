@@ -23,6 +23,8 @@ final class Plugins {
         try {
             return isOfJdk(className) ? Optional.empty() : Optional.of(create(className, type));
         } catch (ReflectiveOperationException | ClassCastException skippedAsByTheJdk) {
+            // reflection also wraps the error that unwinds a crashed process
+            Incarnation.current().caught(skippedAsByTheJdk);
             return Optional.empty();
         }
     }

@@ -1,10 +1,6 @@
 package dev.lockstep.threads.process;
 
-import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
-
-import dev.lockstep.threads.net.NetworkLogins;
 import dev.lockstep.threads.security.SecuritySettings;
-import dev.lockstep.threads.substitution.Replaces;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.util.ArrayList;
@@ -23,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SaslMechanisms {
     private SaslMechanisms() {}
 
-    @Replaces(value = Sasl.class, since = COMPLETE_JDK)
+    /** Implements {@link Sasl#createSaslClient}. */
     public static @Nullable SaslClient createSaslClient(
             String[] mechanisms,
             @Nullable String authorizationId,
@@ -41,7 +37,7 @@ public final class SaslMechanisms {
                         : client;
             }
             client = client == null
-                    ? NetworkLogins.createSaslClient(one, authorizationId, protocol, serverName, properties, handler)
+                    ? Sasl.createSaslClient(one, authorizationId, protocol, serverName, properties, handler)
                     : client;
             if (client != null) {
                 return client;
@@ -50,7 +46,7 @@ public final class SaslMechanisms {
         return null;
     }
 
-    @Replaces(value = Sasl.class, since = COMPLETE_JDK)
+    /** Implements {@link Sasl#createSaslServer}. */
     public static @Nullable SaslServer createSaslServer(
             String mechanism,
             String protocol,
@@ -64,7 +60,7 @@ public final class SaslMechanisms {
                 return server;
             }
         }
-        return NetworkLogins.createSaslServer(mechanism, protocol, serverName, properties, handler);
+        return Sasl.createSaslServer(mechanism, protocol, serverName, properties, handler);
     }
 
     private static <T> List<T> factoriesOfGuest(Class<T> type, String mechanism) throws SaslException {

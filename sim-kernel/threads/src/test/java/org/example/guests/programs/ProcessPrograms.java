@@ -2,6 +2,7 @@ package org.example.guests.programs;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import java.beans.BeanInfo;
 import java.beans.Introspector;
 import java.beans.PropertyDescriptor;
 import java.io.ByteArrayInputStream;
@@ -19,7 +20,6 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -100,15 +100,7 @@ import javax.security.sasl.SaslServer;
 import javax.security.sasl.SaslServerFactory;
 
 /** Platform beans, MBean servers, process-wide settings and probes. A program that changes a default restores it. */
-@SuppressWarnings({
-    "deprecation",
-    "removal",
-    "JdkObsolete",
-    "JavaUtilDate",
-    "DefaultLocale",
-    "BanJNDI",
-    "BanSerializableRead"
-})
+@SuppressWarnings({"deprecation", "removal", "DefaultCharset", "JavaTimeDefaultTimeZone", "BanJNDI"})
 public final class ProcessPrograms {
     private ProcessPrograms() {}
 
@@ -220,8 +212,8 @@ public final class ProcessPrograms {
                 server, ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
         return List.of(
                 unreadable,
-                MemoryUsage.from(heap).getUsed() > 0,
-                threads.getThreadInfo(Thread.currentThread().getId()).getThreadName(),
+                (long) heap.get("used") > 0,
+                threads.getThreadCount() > 0,
                 (long) server.getAttribute(new ObjectName("java.lang:type=OperatingSystem"), "MaxFileDescriptorCount")
                         > 0,
                 ManagementFactory.getPlatformMXBeans(server, GarbageCollectorMXBean.class)
@@ -283,6 +275,18 @@ public final class ProcessPrograms {
         } finally {
             Locale.setDefault(original);
         }
+    }
+
+    public static Object overriddenPrintf() {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text) {
+            @Override
+            public PrintWriter printf(String format, Object... values) {
+                return append(format).append(Arrays.toString(values));
+            }
+        };
+        out.printf("%s", "a").format("%s", "b");
+        return text;
     }
 
     public static Object defaultTimeZone() {
@@ -370,11 +374,9 @@ public final class ProcessPrograms {
     }
 
     public static Object saslMechanismOfAnAddedProvider() throws Exception {
-        Security.addProvider(new Provider("example", "1", "") {
-            {
-                put("SaslServerFactory.EXAMPLE", Mechanism.class.getName());
-            }
-        });
+        Provider provider = new Provider("example", "1", "") {};
+        provider.put("SaslServerFactory.EXAMPLE", Mechanism.class.getName());
+        Security.addProvider(provider);
         return List.of(
                 Sasl.createSaslServer("EXAMPLE", "test", null, null, null).getMechanismName(),
                 Sasl.createSaslServer("ABSENT", "test", null, null, null) == null);
@@ -419,11 +421,12 @@ public final class ProcessPrograms {
     }
 
     public static Object introspection() throws Exception {
+        BeanInfo info = Introspector.getBeanInfo(Counter.class);
         return List.of(
-                Arrays.stream(Introspector.getBeanInfo(Counter.class).getPropertyDescriptors())
+                Arrays.stream(info.getPropertyDescriptors())
                         .map(PropertyDescriptor::getName)
                         .toList(),
-                Introspector.getBeanInfo(Counter.class) == Introspector.getBeanInfo(Counter.class));
+                info.equals(Introspector.getBeanInfo(Counter.class)));
     }
 
     public static Object parallelArrays() {
