@@ -15,6 +15,7 @@ import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.net.Datagram;
 import dev.lockstep.threads.net.Segment;
 import dev.lockstep.threads.net.Tcp;
+import dev.lockstep.threads.process.GuestProcess;
 import dev.lockstep.threads.scheduler.Hangs;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ShutdownHooks;
@@ -131,6 +132,7 @@ final class ThreadedNode implements NodeWrapper {
             toGuest = Boundary.toGuest(incarnation.loader());
             context.hostServices().onExit(new Exit(lease));
             incarnation.provide(SystemProperties.class, new SystemProperties(program.properties()));
+            GuestProcess.install(incarnation, context.monotonicNanos(), context.clockNanos(), program.properties());
             tcp = Tcp.install(
                     incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);

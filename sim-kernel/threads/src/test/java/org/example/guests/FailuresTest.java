@@ -203,7 +203,6 @@ class FailuresTest {
                 case "socket" -> AsynchronousSocketChannel.open().close();
                 case "channel" -> ((Callable<?>) Pipe::open).call();
                 case "reflection" -> Pipe.class.getMethod("open").invoke(null);
-                case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "loader" -> new URLClassLoader(new URL[0]).close();
                 case "missing" -> Thread.dumpStack();
@@ -229,7 +228,6 @@ class FailuresTest {
         "reflection, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
         "threads, has more than 5000 threads",
         "loader, defines classes at run time",
-        "process, starts a process",
         "missing, does not implement 'void Thread.dumpStack()'"
     })
     void whatCannotBeSimulatedIsNamedWithItsCallSiteEvenIfTheGuestCatchesEverything(String how, String reason) {

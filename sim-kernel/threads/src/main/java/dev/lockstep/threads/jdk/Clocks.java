@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.text.DateFormatSymbols;
@@ -45,7 +46,7 @@ public final class Clocks {
 
     @Replaces(Clock.class)
     public static Clock systemDefaultZone() {
-        return systemUTC();
+        return system(systemDefault());
     }
 
     @Replaces(Clock.class)
@@ -60,12 +61,12 @@ public final class Clocks {
 
     @Replaces(ZoneId.class)
     public static ZoneId systemDefault() {
-        return ZoneOffset.UTC;
+        return Localization.zoneId();
     }
 
     @Replaces(TimeZone.class)
     public static TimeZone getDefault() {
-        return TimeZone.getTimeZone(ZoneOffset.UTC);
+        return Localization.timeZone();
     }
 
     @Replaces(Calendar.class)
@@ -75,7 +76,7 @@ public final class Clocks {
 
     @Replaces(Calendar.class)
     public static Calendar getInstance(TimeZone zone) {
-        return getInstance(zone, Locale.US);
+        return getInstance(zone, Localization.formatLocale());
     }
 
     @Replaces(Calendar.class)
@@ -88,7 +89,7 @@ public final class Clocks {
     @Replaces(value = Date.class, delegates = true)
     public static String toString(Date date) {
         return date.getClass() == Date.class
-                ? new GuestDateFormat("EEE MMM dd HH:mm:ss zzz yyyy").format(date)
+                ? new GuestDateFormat("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US).format(date)
                 : date.toString();
     }
 
@@ -105,11 +106,11 @@ public final class Clocks {
         private static final long serialVersionUID = 1L;
 
         public GuestCalendar() {
-            this(getDefault(), Locale.US);
+            this(getDefault(), Localization.formatLocale());
         }
 
         public GuestCalendar(TimeZone zone) {
-            this(zone, Locale.US);
+            this(zone, Localization.formatLocale());
         }
 
         public GuestCalendar(Locale locale) {
@@ -130,7 +131,7 @@ public final class Clocks {
         }
 
         public GuestCalendar(int year, int month, int day, int hour, int minute, int second) {
-            super(getDefault(), Locale.US);
+            super(getDefault(), Localization.formatLocale());
             clear();
             set(year, month, day, hour, minute, second);
         }
@@ -143,11 +144,11 @@ public final class Clocks {
         private static final long serialVersionUID = 1L;
 
         public GuestDateFormat() {
-            this(((SimpleDateFormat) getDateTimeInstance(SHORT, SHORT, Locale.US)).toPattern());
+            this(((SimpleDateFormat) getDateTimeInstance(SHORT, SHORT, Localization.formatLocale())).toPattern());
         }
 
         public GuestDateFormat(String pattern) {
-            this(pattern, Locale.US);
+            this(pattern, Localization.formatLocale());
         }
 
         public GuestDateFormat(String pattern, Locale locale) {

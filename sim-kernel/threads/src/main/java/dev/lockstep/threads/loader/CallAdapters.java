@@ -42,7 +42,7 @@ final class CallAdapters {
     private static final Map<Pattern, MethodInsnNode> DEFAULT_ARGUMENTS = Map.of(
             Pattern.compile("java/util/Date\\.<init>\\(\\)V"), Bytecode.call(Clocks.class, "currentTimeMillis"),
             Pattern.compile("java/time/(Local|Zoned|Offset|Year|Month)\\w*\\.now\\(\\).*"),
-                    Bytecode.call(Clocks.class, "systemUTC"),
+                    Bytecode.call(Clocks.class, "systemDefaultZone"),
             Pattern.compile("java/util/SplittableRandom\\.<init>\\(\\)V"), Bytecode.call(Randomness.class, "seed"),
             Pattern.compile(
                             "(javax/crypto/KEM\\.newEncapsulator|javax/crypto/(KeyGenerator|KeyAgreement|Cipher)\\.init|java/security/(KeyPairGenerator\\.initialize|AlgorithmParameterGenerator\\.init|Signature\\.initSign))(?!.*SecureRandom).*"),

@@ -96,6 +96,10 @@ final class CallRewriter {
         if (declarer == null) {
             return null;
         }
+        InsnList withSetting = path.settings().hasCompleteJdk() ? ProcessAdapters.adapt(method, declarer, call) : null;
+        if (withSetting != null) {
+            return withSetting;
+        }
         String owner = Type.getInternalName(declarer);
         InsnList adapted = CallAdapters.adapt(method, owner, call);
         String rejection = adapted == null ? rejectionOf(owner, call) : null;

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.process.SerialFilters;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,7 @@ public final class EnumConstants {
         @SuppressWarnings("this-escape") // the method only sets a flag
         public GuestObjectInputStream(InputStream in) throws IOException {
             super(in);
+            SerialFilters.apply(this);
             var unused = super.enableResolveObject(true);
         }
 

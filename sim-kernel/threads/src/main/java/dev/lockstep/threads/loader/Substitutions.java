@@ -3,7 +3,9 @@ package dev.lockstep.threads.loader;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
+import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.net.Sockets;
+import dev.lockstep.threads.process.GuestProcess;
 import dev.lockstep.threads.security.SecurityCopies;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
@@ -68,6 +70,9 @@ final class Substitutions {
 
     private Substitutions(int revision) {
         this.revision = revision;
+        // these come first, because they supersede substitutes of older revisions
+        GuestProcess.SUBSTITUTES.forEach(this::read);
+        read(PlatformBeans.class);
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);
