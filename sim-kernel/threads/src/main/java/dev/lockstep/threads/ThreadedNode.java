@@ -17,6 +17,7 @@ import dev.lockstep.threads.loader.CatchBlocks;
 import dev.lockstep.threads.net.Datagram;
 import dev.lockstep.threads.net.Segment;
 import dev.lockstep.threads.net.Tcp;
+import dev.lockstep.threads.process.GuestProcess;
 import dev.lockstep.threads.scheduler.Hangs;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ProcessLaunch;
@@ -140,6 +141,7 @@ final class ThreadedNode implements NodeWrapper {
             if (RuntimeFeature.COMPLETE_JDK.isIn(context)) {
                 incarnation.watchGaps(CatchBlocks.OF_GUESTS);
             }
+            GuestProcess.install(incarnation, context.monotonicNanos(), context.clockNanos(), program.properties());
             tcp = Tcp.install(
                     incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);

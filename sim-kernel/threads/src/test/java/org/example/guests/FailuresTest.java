@@ -200,7 +200,6 @@ class FailuresTest {
                 case "socket" -> SctpChannel.open().close();
                 case "channel" -> ((Callable<?>) SctpChannel::open).call();
                 case "reflection" -> SctpChannel.class.getMethod("open").invoke(null);
-                case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "missing" -> Thread.currentThread().getThreadGroup().list();
                 case "loop" -> {
@@ -224,7 +223,6 @@ class FailuresTest {
         "channel, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
         "reflection, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
         "threads, has more than 5000 threads",
-        "process, starts a process",
         "missing, does not implement 'void ThreadGroup.list()'"
     })
     void whatCannotBeSimulatedIsNamedWithItsCallSiteEvenIfTheGuestCatchesEverything(String how, String reason) {

@@ -112,6 +112,10 @@ final class CallRewriter {
         if (declarer == null) {
             return null;
         }
+        InsnList withSetting = path.settings().hasCompleteJdk() ? ProcessAdapters.adapt(method, declarer, call) : null;
+        if (withSetting != null) {
+            return withSetting;
+        }
         String owner = Type.getInternalName(declarer);
         InsnList withFile = path.settings().hasCompleteJdk() ? FileArguments.adapt(method, owner, call) : null;
         InsnList adapted = withFile != null ? withFile : CallAdapters.adapt(method, owner, call);

@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Primitives;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.process.SerialFilters;
 import dev.lockstep.threads.scheduler.ClassLoading;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -87,6 +88,7 @@ public final class EnumConstants {
         @SuppressWarnings("this-escape") // the method only sets a flag
         public GuestObjectInputStream(InputStream in) throws IOException {
             super(in);
+            SerialFilters.apply(this);
             var unused = super.enableResolveObject(true);
         }
 

@@ -4,7 +4,9 @@ import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
+import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.net.Sockets;
+import dev.lockstep.threads.process.GuestProcess;
 import dev.lockstep.threads.scheduler.GuestStackTraces;
 import dev.lockstep.threads.security.SecurityCopies;
 import dev.lockstep.threads.substitution.JdkCopies;
@@ -74,6 +76,9 @@ final class Substitutions {
 
     private Substitutions(int revision) {
         this.revision = revision;
+        // these come first, because they supersede substitutes of older revisions
+        GuestProcess.SUBSTITUTES.forEach(this::read);
+        read(PlatformBeans.class);
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);

@@ -1,6 +1,7 @@
 package dev.lockstep.threads.net;
 
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.process.SaslMechanisms;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
@@ -55,7 +56,7 @@ public final class NetworkLogins {
             if (KERBEROS.equalsIgnoreCase(mechanism)) {
                 throw reject("Sasl.createSaslClient with " + KERBEROS);
             }
-            SaslClient client = Sasl.createSaslClient(
+            SaslClient client = SaslMechanisms.createSaslClient(
                     new String[] {mechanism}, authorizationId, protocol, serverName, properties, handler);
             if (client != null) {
                 return client;
@@ -75,7 +76,7 @@ public final class NetworkLogins {
         if (KERBEROS.equalsIgnoreCase(mechanism)) {
             throw reject("Sasl.createSaslServer with " + KERBEROS);
         }
-        return Sasl.createSaslServer(mechanism, protocol, serverName, properties, handler);
+        return SaslMechanisms.createSaslServer(mechanism, protocol, serverName, properties, handler);
     }
 
     private static Error reject(String call) {
