@@ -14,7 +14,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ class PollingTest {
     static final class Polls extends Script {
         private final String how;
         private final AtomicBoolean hasInput = new AtomicBoolean();
+        private final Queue<String> queue = new ConcurrentLinkedQueue<>();
 
         Polls(String how) {
             this.how = how;
@@ -45,6 +48,7 @@ class PollingTest {
                 fork("peer", () -> {
                     Thread.sleep(100);
                     hasInput.set(true);
+                    queue.add("input");
                     peer.getOutputStream().write(1);
                     peer.close();
                 });
@@ -60,6 +64,7 @@ class PollingTest {
                         Thread.onSpinWait();
                     }
                 }
+                case "queue" -> until(() -> queue.poll() != null);
                 case "computing" -> until(() -> false);
                 default -> throw new IllegalArgumentException(how);
             }
@@ -84,7 +89,7 @@ class PollingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"read", "select", "yield", "hint"})
+    @ValueSource(strings = {"read", "select", "yield", "hint", "queue"})
     void pollingForInputMayExceedTheSpinLimit(String how) {
         assertThat(Stage.run(1, program(how)).timed).singleElement().asString().matches("10[0-2]ms done");
     }

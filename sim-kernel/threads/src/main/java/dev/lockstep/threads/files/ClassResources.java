@@ -3,13 +3,10 @@ package dev.lockstep.threads.files;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
-import java.util.Enumeration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,22 +35,7 @@ public final class ClassResources {
         if (!isOfLockstep(type)) {
             return type.getResource(name);
         }
-        return name.startsWith("/") ? getSystemResource(name.substring(1)) : null;
-    }
-
-    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
-    public static @Nullable URL getSystemResource(String name) {
-        return Incarnation.current().loader().getResource(name);
-    }
-
-    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
-    public static Enumeration<URL> getSystemResources(String name) throws IOException {
-        return Incarnation.current().loader().getResources(name);
-    }
-
-    @Replaces(value = ClassLoader.class, since = RuntimeFeature.COMPLETE_JDK)
-    public static @Nullable InputStream getSystemResourceAsStream(String name) {
-        return Incarnation.current().loader().getResourceAsStream(name);
+        return name.startsWith("/") ? Incarnation.current().loader().getResource(name.substring(1)) : null;
     }
 
     private static boolean isOfLockstep(Class<?> type) {

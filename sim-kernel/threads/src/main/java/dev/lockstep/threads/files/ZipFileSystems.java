@@ -131,7 +131,8 @@ public final class ZipFileSystems {
     }
 
     private static boolean hasGuestProviders() {
-        return ClassResources.getSystemResource("META-INF/services/" + FileSystemProvider.class.getName()) != null;
+        return Incarnation.current().loader().getResource("META-INF/services/" + FileSystemProvider.class.getName())
+                != null;
     }
 
     private static @Nullable FileSystem find(Path archive) {

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,7 @@ public final class Slf4jLoggers implements InvocationHandler {
 
     private static String describe(@Nullable Object value) {
         try {
-            value = Texts.areReplaced() ? Texts.deepArguments(new Object[] {value})[0] : value;
+            value = Texts.areReplaced() ? Objects.requireNonNull(Texts.deepArguments(new Object[] {value}))[0] : value;
             if (value != null && value.getClass().isArray()) {
                 String nested = Arrays.deepToString(new Object[] {value});
                 return nested.substring(1, nested.length() - 1);

@@ -54,11 +54,11 @@ public final class Urls {
 
     @Replaces(URL.class)
     public static URLConnection openConnection(URL url) throws IOException {
-        if (UrlConnections.canOpen(url)) {
-            return UrlConnections.open(url, null);
-        }
         if (NodeUrls.opens(url)) {
             return NodeUrls.open(url);
+        }
+        if (UrlConnections.canOpen(url)) {
+            return UrlConnections.open(url, null);
         }
         String text = url.toString();
         if (!text.matches("(file|jar:file|jrt):/.*")) {
@@ -77,7 +77,9 @@ public final class Urls {
 
     @Replaces(URL.class)
     public static URLConnection openConnection(URL url, Proxy proxy) throws IOException {
-        return UrlConnections.canOpen(url) ? UrlConnections.open(url, proxy) : openConnection(url);
+        return UrlConnections.canOpen(url) && !NodeUrls.opens(url)
+                ? UrlConnections.open(url, proxy)
+                : openConnection(url);
     }
 
     @Replaces(URL.class)

@@ -106,7 +106,8 @@ final class CallFilters {
                         : null;
             case "findStaticGetter", "unreflectGetter" ->
                 call.owner.equals(LOOKUP) ? then(Bytecode.call(StandardStreams.class, "getterOfProcess")) : null;
-            case "findStatic", "findVirtual", "findConstructor", "unreflect", "unreflectConstructor" ->
+            case "findStatic", "findVirtual" -> call.owner.equals(LOOKUP) ? methodLookup() : null;
+            case "findConstructor", "unreflect", "unreflectConstructor" ->
                 call.owner.equals(LOOKUP) ? then(Bytecode.call(ReflectiveBridges.class, "handleFor")) : null;
             case "invoke" ->
                 call.owner.equals("java/lang/reflect/Method") ? instead(ReflectiveBridges::invocation) : null;
@@ -118,6 +119,20 @@ final class CallFilters {
                 };
             default -> null;
         };
+    }
+
+    /** The operands are the lookup, the class, the method's name and its type. */
+    private InsnList methodLookup() {
+        InsnList code = new InsnList();
+        List<VarInsnNode> loads = Bytecode.spill(method, code, Type.getArgumentTypes(call.desc));
+        code.add(Bytecode.list(
+                loads.get(0),
+                Bytecode.copy(loads.get(1)),
+                Bytecode.call(ThreadMethods.class, "declarerOf"),
+                loads.get(1),
+                loads.get(2)));
+        code.add(then(Bytecode.call(ReflectiveBridges.class, "handleFor")));
+        return code;
     }
 
     private @Nullable InsnList construction() {

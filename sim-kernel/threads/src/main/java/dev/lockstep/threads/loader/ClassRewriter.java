@@ -72,6 +72,7 @@ final class ClassRewriter {
             LibraryCopyPatcher.patch(type, path);
             if (isComplete) {
                 new JdkCopyPatcher(type).hideName();
+                QueuePolls.patch(type);
             }
         }
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
@@ -94,9 +95,20 @@ final class ClassRewriter {
         }
         if ((type.access & ACC_INTERFACE) == 0
                 && type.superName.equals(ClassNames.OBJECT)
-                && !ClassPath.declares(type, "hashCode", "()I")) {
+                && !ClassPath.declares(type, "hashCode", "()I")
+                && !(isComplete && mayMirrorLayout())) {
             addHashCode();
         }
+    }
+
+    /**
+     * Returns whether the class may exist only to reveal the offset of the first flag in a JDK class with the same fields. An added field would
+     * shift that offset, and the write through {@code Unsafe} would corrupt the heap.
+     */
+    private boolean mayMirrorLayout() {
+        return type.fields.stream().anyMatch(field -> field.desc.equals("Z") && (field.access & ACC_STATIC) == 0)
+                && type.methods.stream()
+                        .allMatch(method -> method.name.equals("<init>") || (method.access & ACC_STATIC) != 0);
     }
 
     private void rewrite(MethodNode method, CallRewriter calls) {

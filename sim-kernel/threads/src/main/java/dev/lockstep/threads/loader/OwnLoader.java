@@ -5,6 +5,7 @@ import dev.lockstep.threads.loader.Definitions.Kind;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.ClassLoading;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.scheduler.Monitors;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,6 +69,11 @@ public final class OwnLoader {
         String name = loader.getClass().getName() + " @" + Integer.toHexString(IdentityHashes.identityHashCode(loader));
         LoaderInternals.set(ClassLoader.class, "nameAndId", String.class, loader, name);
         shared.copyAssertionStatusTo(loader);
+        shared.classes()
+                .path()
+                .settings()
+                .access()
+                .forEach(granted -> JdkInternals.grant(granted, loader.getUnnamedModule()));
     }
 
     static @Nullable OwnLoader of(@Nullable ClassLoader loader) {

@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.Gaps;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.reflect.Field;
@@ -39,13 +40,13 @@ public final class ReflectiveMembers {
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static Method getMethod(Class<?> type, String name, Class<?> @Nullable [] parameters)
             throws NoSuchMethodException {
-        return unlessAdded(beforeOverride(type.getMethod(name, parameters)));
+        return unlessAdded(beforeOverride(ThreadMethods.declarerOf(type, name).getMethod(name, parameters)));
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static Method getDeclaredMethod(Class<?> type, String name, Class<?> @Nullable [] parameters)
             throws NoSuchMethodException {
-        return unlessAdded(type.getDeclaredMethod(name, parameters));
+        return unlessAdded(ThreadMethods.declarerOf(type, name).getDeclaredMethod(name, parameters));
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
@@ -63,7 +64,12 @@ public final class ReflectiveMembers {
         if (type == GuestThread.class && THREAD_FIELDS.containsKey(name) && declares(Thread.class, name)) {
             return type.getDeclaredField(THREAD_FIELDS.get(name));
         }
-        Field field = type.getDeclaredField(name);
+        Field field;
+        try {
+            field = type.getDeclaredField(name);
+        } catch (NoSuchFieldException e) {
+            throw Gaps.markIfSubstituted(e, type, name);
+        }
         if (isAdded(field)) {
             throw new NoSuchFieldException(name);
         }

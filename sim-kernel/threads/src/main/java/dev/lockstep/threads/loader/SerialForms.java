@@ -3,7 +3,6 @@ package dev.lockstep.threads.loader;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
-import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * else shares.
  */
 public final class SerialForms {
-    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     /** For each guest class, the descriptor that was edited last. The JDK may drop a descriptor and create another. */
     private static final ClassValue<@Nullable ObjectStreamClass[]> EDITED = new ClassValue<>() {
@@ -194,15 +192,6 @@ public final class SerialForms {
                 .toList();
     }
 
-    /** Returns the loader that the JDK would choose if neither the runtime nor the copies were on the stack. */
-    private static ClassLoader latestGuestLoader() {
-        return WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-                        .filter(type -> isGuest(type) && Originals.namesakeOf(type) == type)
-                        .findFirst())
-                .map(Class::getClassLoader)
-                .orElseGet(() -> Incarnation.current().loader());
-    }
-
     /** Writes the JDK's names in place of those of substitutes. */
     @Replaces(value = ObjectOutputStream.class, since = COMPLETE_JDK)
     public static class Output extends ObjectOutputStream {
@@ -233,8 +222,6 @@ public final class SerialForms {
     /** Reads the JDK's classes into their copies. */
     @Replaces(value = ObjectInputStream.class, since = COMPLETE_JDK)
     public static class Input extends EnumConstants.GuestObjectInputStream {
-        private @Nullable ClassLoader loader;
-
         public Input(InputStream in) throws IOException {
             super(in);
         }
@@ -242,20 +229,8 @@ public final class SerialForms {
         protected Input() throws IOException {}
 
         @Override
-        protected @Nullable Class<?> resolveClass(ObjectStreamClass descriptor)
-                throws IOException, ClassNotFoundException {
-            if (loader == null) {
-                loader = latestGuestLoader();
-            }
-            try {
-                return toRead(Class.forName(descriptor.getName(), false, loader), this);
-            } catch (ClassNotFoundException absent) {
-                // the JDK's method would also find the host's classes
-                if (descriptor.getName().contains(".")) {
-                    throw absent;
-                }
-                return super.resolveClass(descriptor);
-            }
+        protected Class<?> resolveClass(ObjectStreamClass descriptor) throws IOException, ClassNotFoundException {
+            return toRead(super.resolveClass(descriptor), this);
         }
 
         @Override

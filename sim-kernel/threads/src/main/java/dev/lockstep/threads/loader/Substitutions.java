@@ -175,7 +175,9 @@ final class Substitutions {
                 throw new IllegalStateException(name + " and " + other + " replace the same class");
             }
         }
-        internalOwners(substitute).forEach(owner -> types.put(owner, name));
+        internalOwners(substitute).stream()
+                .filter(owner -> !owner.startsWith("java/lang/") || isInThisJdk(owner))
+                .forEach(owner -> types.put(owner, name));
         for (Method method : substitute.getDeclaredMethods()) {
             Replaces original = method.getAnnotation(Replaces.class);
             if (original != null && applies(original.since())) {
@@ -195,6 +197,11 @@ final class Substitutions {
     private void add(Redirect redirect, boolean isLater) {
         List<Redirect> namesakes = redirects.computeIfAbsent(redirect.target.getName(), name -> new ArrayList<>());
         namesakes.add(isLater ? 0 : namesakes.size(), redirect);
+    }
+
+    /** Libraries detect a JDK's features by its classes. */
+    private static boolean isInThisJdk(String name) {
+        return Class.forName(Object.class.getModule(), name.replace('/', '.')) != null;
     }
 
     private boolean applies(RuntimeFeature[] needed) {

@@ -91,7 +91,7 @@ public final class Gaps {
 
         boolean isIn(String text) {
             String message = gap.thrown().getMessage();
-            return message == null || message.length() < MIN_MESSAGE
+            return (message == null || message.length() < MIN_MESSAGE)
                     ? text.contains(gap.thrown().toString())
                     : text.contains(message.substring(0, Math.min(message.length(), MESSAGE_PREFIX)));
         }
