@@ -230,7 +230,7 @@ public final class SerialForms {
 
         @Override
         protected Class<?> resolveClass(ObjectStreamClass descriptor) throws IOException, ClassNotFoundException {
-            return toRead(super.resolveClass(descriptor), this);
+            return Objects.requireNonNull(toRead(super.resolveClass(descriptor), this));
         }
 
         @Override

@@ -416,4 +416,16 @@ public final class IdentityPrograms {
             return e;
         }
     }
+
+    static final class Mirror {
+        boolean first;
+    }
+
+    public static Object offsetOfTheFirstFlag() throws Exception {
+        Class<?> type = Class.forName("sun.misc.Unsafe");
+        Field instance = type.getDeclaredField("theUnsafe");
+        instance.setAccessible(true);
+        return type.getMethod("objectFieldOffset", Field.class)
+                .invoke(instance.get(null), Mirror.class.getDeclaredField("first"));
+    }
 }
