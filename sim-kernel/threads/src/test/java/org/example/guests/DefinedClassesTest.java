@@ -182,6 +182,7 @@ class DefinedClassesTest {
         static volatile int steps;
 
         @Override
+        @SuppressWarnings("NonAtomicVolatileUpdate") // the field is volatile only to be a race point
         void run() throws Exception {
             ClassLoader loader = new ClassLoader(null) {
                 @Override

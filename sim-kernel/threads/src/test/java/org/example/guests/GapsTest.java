@@ -53,6 +53,7 @@ class GapsTest {
         }
 
         @Override
+        @SuppressWarnings("ReturnValueIgnored") // only the exceptions matter
         void run() throws Exception {
             switch (what) {
                 case "closed package" -> open();
@@ -179,6 +180,7 @@ class GapsTest {
             }
         }
 
+        @SuppressWarnings("CatchAndPrintStackTrace") // as servers do
         private static void probe() {
             try {
                 open();

@@ -311,6 +311,7 @@ public final class HttpPrograms {
         return seen;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the listener reports the outcome
     public static Object asynchronousChannels() throws Exception {
         List<Object> seen = new ArrayList<>();
         AsynchronousChannelGroup group =

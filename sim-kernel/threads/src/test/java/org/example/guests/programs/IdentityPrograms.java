@@ -271,6 +271,7 @@ public final class IdentityPrograms {
         return List.of(table, table.clone(), table.values(), table.entrySet(), Collections.list(table.keys()));
     }
 
+    @SuppressWarnings("DefaultCharset") // the default is under test
     public static Object monitorsBlockTheJdksMethods() throws Exception {
         Vector<Integer> vector = new Vector<>(List.of(1));
         List<Integer> list = vector;

@@ -102,6 +102,7 @@ public final class LibraryPrograms {
                 .of(() -> File.createTempFile("abc", null, directory).getName().matches("abc\\d+\\.tmp"));
     }
 
+    @SuppressWarnings("StreamResourceLeak") // the process ends
     public static Object methodsOfFiles() {
         Path directory = Path.of("files");
         Path file = directory.resolve("file");

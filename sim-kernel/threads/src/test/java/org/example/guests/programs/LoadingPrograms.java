@@ -198,7 +198,7 @@ public final class LoadingPrograms {
                 call(third.lookupClass()));
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "IdentityBinaryExpression"}) // repeated calls must agree
     public static Object theMetafactoryAcceptsReplacedMethods() throws Throwable {
         Lookup lookup = MethodHandles.lookup();
         MethodHandle hash = lookup.findVirtual(Colour.class, "hashCode", methodType(int.class));

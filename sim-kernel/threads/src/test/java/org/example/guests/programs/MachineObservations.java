@@ -79,6 +79,7 @@ public final class MachineObservations {
                 .toList();
     }
 
+    @SuppressWarnings("ObjectToString") // there must be no console
     public static Object standardInput() throws Exception {
         return System.in.read() + " " + System.console();
     }
