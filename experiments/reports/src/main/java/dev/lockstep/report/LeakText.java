@@ -69,7 +69,10 @@ final class LeakText {
                                 "± %,.1f per minute: a LEAK%s",
                                 worst.get().margin(),
                                 owner())
-                        : String.format(Locale.ROOT, "per minute; no leak above %,.1f", smallestLeak()));
+                        : String.format(
+                                Locale.ROOT,
+                                isSuspect() ? "± %,.1f per minute: undecided" : "per minute; no leak above %,.1f",
+                                smallestLeak()));
     }
 
     List<String> sentences() {
@@ -103,13 +106,24 @@ final class LeakText {
                         owner(),
                         growth.mebibytesPerMinute(),
                         growth.margin(),
-                        growth.isCertain() ? "it is growing" : "no sign of a leak")
+                        assessment(growth))
                 + (real.ranOnProcesses()
                         ? "The error includes what the workload's new keys and appends could take."
                         : String.format(
                                 Locale.ROOT,
                                 "That excludes checks, metrics and stored data, which changed by %+.2f.",
                                 HeapGrowth.ofRetained(real)));
+    }
+
+    private String assessment(HeapGrowth growth) {
+        if (growth.isCertain()) {
+            return "it is growing";
+        }
+        return isSuspect() ? "it may be leaking, but does not grow steadily" : "no sign of a leak";
+    }
+
+    private boolean isSuspect() {
+        return heaps.stream().flatMap(Optional::stream).anyMatch(heap -> heap.isSuspect(measuredSeconds()));
     }
 
     private String whyAbsent() {

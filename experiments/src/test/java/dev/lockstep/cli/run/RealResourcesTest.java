@@ -16,6 +16,7 @@ import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.report.RealReport;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,12 +60,16 @@ class RealResourcesTest {
 
     /** Returns a minute in which the heap grows at this rate. Its trend has an error of about 4.7. */
     private static RealResult growing(double mebibytesPerMinute) {
+        return withHeap(probe -> 20 + mebibytesPerMinute * probe / 12);
+    }
+
+    private static RealResult withHeap(IntToDoubleFunction mebibytesAtProbe) {
         List<ResourceSample> samples = IntStream.rangeClosed(2, 11)
                 .mapToObj(probe -> new ResourceSample(
                         probe * 5_000_000_000L,
                         Map.of(
                                 ResourceFigure.LIVE_HEAP,
-                                20 + mebibytesPerMinute * probe / 12,
+                                mebibytesAtProbe.applyAsDouble(probe),
                                 ResourceFigure.RETAINED_HEAP,
                                 1.0)))
                 .toList();
@@ -131,6 +137,16 @@ class RealResourcesTest {
     })
     void aBoundOfZeroForbidsACertainTrendAndAnyOtherMustHoldWithTheError(double growth, String bound, boolean isMet) {
         assertThat(meets(growing(growth), ResourceValues.HEAP_TREND + bound)).isEqualTo(isMet);
+    }
+
+    @Test
+    void aHeapThatGrowsInStepsIsNotDeclaredFreeOfLeaks() {
+        RealResult stepped = withHeap(probe -> probe < 6 ? 20 : 60);
+        assertThat(HeapGrowth.of(stepped).orElseThrow().isCertain()).isFalse();
+        assertThat(meets(stepped, ResourceValues.HEAP_TREND + "<=0")).isFalse();
+        assertThat(String.join("\n", summary(stepped)))
+                .contains("may be leaking")
+                .doesNotContain("no sign of a leak");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Relation;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,8 @@ final class Threshold {
 
     /** The error of the worst value, which only a heap trend has. */
     private double worstError;
+
+    private double worstGraded;
 
     private @Nullable String worstRun;
 
@@ -115,15 +118,15 @@ final class Threshold {
             whyAbsent = "no value: " + HeapProbing.DISTORTED;
         }
         runs++;
-        double error = value.isEmpty() ? 0 : error(result);
-        violations += Grader.meets(graded(value, error), relation, bound) ? 0 : 1;
+        OptionalDouble graded = graded(value, result);
+        violations += Grader.meets(graded, relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
             ResourceMetrics.requireMeasurable(metric(), result);
             missing++;
-        } else if (worstRun == null
-                || relation.isWorse(graded(value.getAsDouble(), error), graded(worst, worstError), bound)) {
+        } else if (worstRun == null || relation.isWorse(graded.getAsDouble(), worstGraded, bound)) {
             worst = value.getAsDouble();
-            worstError = error;
+            worstError = error(result);
+            worstGraded = graded.getAsDouble();
             worstRun = run;
         }
     }
@@ -135,16 +138,24 @@ final class Threshold {
                 .orElse(0.0);
     }
 
-    private OptionalDouble graded(OptionalDouble value, double error) {
-        return value.isEmpty() ? value : OptionalDouble.of(graded(value.getAsDouble(), error));
+    private OptionalDouble graded(OptionalDouble value, RunResult result) {
+        return value.isEmpty() ? value : OptionalDouble.of(graded(value.getAsDouble(), result));
     }
 
     /**
-     * Returns the value within the error that decides. No run can show that a trend is 0, so that bound only forbids a
-     * certain trend. Any other must hold for the whole interval.
+     * Returns the value within the error that decides. No run can show that a trend is 0, so that bound allows what a run of
+     * this length cannot resolve, but not a larger trend whose error is larger still. Any other must hold for the whole interval.
      */
-    private double graded(double value, double error) {
-        return bound == 0 ? mostFavourable(value, error) : leastFavourable(value, error);
+    private double graded(double value, RunResult result) {
+        double error = error(result);
+        if (bound != 0 || error == 0) {
+            return leastFavourable(value, error);
+        }
+        return mostFavourable(
+                value,
+                Math.min(
+                        error,
+                        HeapGrowth.smallestLeakIn(result.virtualSeconds()).orElse(error)));
     }
 
     private double mostFavourable(double value, double error) {
@@ -169,7 +180,8 @@ final class Threshold {
         if (worstError == 0) {
             return text;
         }
-        String doubt = bound == 0 ? "; no certain trend" : "; too imprecise for this bound, so measure longer";
+        String doubt =
+                bound == 0 && isMet() ? "; no certain trend" : "; too imprecise for this bound, so measure longer";
         return text + " ± " + measure.unit().text(worstError) + (Math.abs(worst - bound) <= worstError ? doubt : "");
     }
 
@@ -208,7 +220,7 @@ final class Threshold {
                     bound);
         }
         OptionalDouble value = HeapProbing.distorts(metric(), result) ? OptionalDouble.empty() : measure.value(result);
-        return Grader.excess(graded(value, error(result)), relation, bound);
+        return Grader.excess(graded(value, result), relation, bound);
     }
 
     /** Returns the worst observed value, formatted with its unit. */
