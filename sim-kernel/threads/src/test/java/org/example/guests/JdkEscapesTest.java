@@ -3,34 +3,56 @@ package org.example.guests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.security.auth.login.ConfigFile;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.threads.GuestProgram;
 import java.awt.Point;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.StringReader;
+import java.lang.reflect.InaccessibleObjectException;
 import java.net.InetAddress;
-import java.net.ProxySelector;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketPermission;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Spliterators;
 import java.util.stream.StreamSupport;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.naming.CannotProceedException;
 import javax.naming.spi.NamingManager;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.spi.LoginModule;
 import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslClientFactory;
 import javax.swing.Timer;
+import javax.xml.catalog.CatalogFeatures;
+import javax.xml.catalog.CatalogManager;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamReader;
 import org.ietf.jgss.GSSManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +62,8 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.xml.sax.InputSource;
+import org.xml.sax.helpers.DefaultHandler;
 
 /** Guests try to leave the simulation through JDK code. Even if a guard failed, no call here would name another machine. */
 class JdkEscapesTest {
@@ -61,7 +85,7 @@ class JdkEscapesTest {
                     say(new SocketPermission("localhost", "connect")
                             .implies(new SocketPermission("127.0.0.1", "connect")));
                 case "gss" -> say(GSSManager.getInstance() != null);
-                case "jndi" -> say(NamingManager.getURLContext("none", null));
+                case "jndi" -> say(NamingManager.getContinuationContext(new CannotProceedException()) != null);
                 case "kerberos" -> logIn("com.sun.security.auth.module.Krb5LoginModule");
                 case "ldap" -> logIn("com.sun.security.auth.module.LdapLoginModule");
                 case "gssapi" ->
@@ -72,7 +96,67 @@ class JdkEscapesTest {
                             "localhost",
                             Map.of(Sasl.POLICY_FORWARD_SECRECY, "true"),
                             null));
-                case "selector" -> ProxySelector.setDefault(ProxySelector.getDefault());
+                case "factories" -> {
+                    for (SaslClientFactory factory : Collections.list(Sasl.getSaslClientFactories())) {
+                        factory.createSaslClient(
+                                new String[] {"GSSAPI"},
+                                null,
+                                "test",
+                                "localhost",
+                                Map.of(Sasl.POLICY_FORWARD_SECRECY, "true"),
+                                null);
+                    }
+                }
+                case "socks" -> {
+                    System.setProperty("socksProxyHost", "localhost");
+                    try (Socket socket = new Socket()) {
+                        socket.connect(InetSocketAddress.createUnresolved("localhost", 1));
+                    }
+                }
+                case "jaas" -> say(new ConfigFile() != null);
+                case "catalog" -> say(CatalogManager.catalog(CatalogFeatures.defaults()) != null);
+                case "properties" -> {
+                    Properties properties = new Properties();
+                    properties.put(String.class, "");
+                    properties.put(Thread.State.NEW, "");
+                    say(properties.keySet());
+                }
+                case "realm" -> {
+                    Files.createDirectories(Path.of("/etc"));
+                    Files.writeString(Path.of("/etc/krb5.conf"), "[libdefaults]\n default_realm = NODE.TEST\n");
+                    say(new KerberosPrincipal("user", KerberosPrincipal.KRB_NT_PRINCIPAL));
+                }
+                case "stdin" -> say(new FileInputStream(FileDescriptor.in).read());
+                case "module" -> {
+                    try {
+                        String.class.getDeclaredField("hash").setAccessible(true);
+                    } catch (InaccessibleObjectException closed) {
+                        say(String.valueOf(closed.getMessage()).endsWith("to unnamed module"));
+                    }
+                }
+                case "zip" -> {
+                    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(Path.of("a.zip")))) {
+                        out.putNextEntry(new ZipEntry("implied/file"));
+                    }
+                    try (FileSystem zip = FileSystems.newFileSystem(Path.of("a.zip"))) {
+                        say(Math.abs(Files.getLastModifiedTime(zip.getPath("implied"))
+                                                .toMillis()
+                                        - System.currentTimeMillis())
+                                < 1000);
+                    }
+                }
+                case "resolver" -> {
+                    DocumentBuilder parser =
+                            DocumentBuilderFactory.newInstance().newDocumentBuilder();
+                    parser.setEntityResolver(new DefaultHandler() {
+                        @Override
+                        public InputSource resolveEntity(String publicId, String systemId) {
+                            say(systemId);
+                            return new InputSource(new StringReader(""));
+                        }
+                    });
+                    parser.parse(new InputSource(new StringReader("<!DOCTYPE a SYSTEM 'a.dtd'><a/>")));
+                }
                 case "desktop" -> say(new Timer(1, null).getDelay());
                 case "password" -> logIn(Accepts.class.getName());
                 case "external" ->
@@ -144,11 +228,15 @@ class JdkEscapesTest {
         "url, looks up the name LocalHOST",
         "permission, SocketPermission.implies",
         "gss, GSSManager.getInstance",
-        "jndi, NamingManager.getURLContext",
+        "jndi, NamingManager.getContinuationContext",
         "kerberos, Krb5LoginModule",
         "ldap, LdapLoginModule",
         "gssapi, Sasl.createSaslClient with GSSAPI",
-        "selector, ProxySelector.setDefault",
+        "factories, Sasl.createSaslClient with GSSAPI",
+        "jaas, ConfigFile",
+        "socks, socksProxyHost",
+        "catalog, CatalogManager.catalog",
+        "properties, java.util.Properties",
         "desktop, new javax.swing.Timer"
     })
     void aCallThatWouldReachTheMachineIsRejectedWithARemedy(String call, String message) {
@@ -158,9 +246,58 @@ class JdkEscapesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"password, logged in", "external, EXTERNAL", "point, 1", "stream, false"})
+    @CsvSource({
+        "password, logged in",
+        "external, EXTERNAL",
+        "point, 1",
+        "stream, false",
+        "realm, user@NODE.TEST",
+        "stdin, -1",
+        "module, true",
+        "zip, true",
+        "resolver, file:///a.dtd"
+    })
     void aSimilarCallThatStaysInTheSimulationWorks(String call, String said) {
         assertThat(Stage.run(Calls.class, call).said).containsExactly(said);
+    }
+
+    @Test
+    void aNameThatTheHostHasLookedUpIsStillRejected() throws IOException {
+        Stage.run(Calls.class, "point");
+        assertThat(InetAddress.getByName("LocalHOST").isLoopbackAddress()).isTrue();
+
+        assertThatThrownBy(() -> Stage.run(Calls.class, "url")).hasMessageContaining("looks up the name LocalHOST");
+    }
+
+    static final class ReadsEntity extends Script {
+        private final String url;
+
+        ReadsEntity(String url) {
+            this.url = url;
+        }
+
+        @Override
+        void run() throws Exception {
+            Path file = Path.of(URI.create(url));
+            Files.createDirectories(file.resolveSibling(""));
+            Files.writeString(file, "node");
+            String xml = "<!DOCTYPE a [<!ENTITY e SYSTEM '" + url + "'>]><a>&e;</a>";
+            say(DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(new InputSource(new StringReader(xml)))
+                    .getDocumentElement()
+                    .getTextContent());
+            XMLStreamReader reader = XMLInputFactory.newInstance().createXMLStreamReader(new StringReader(xml));
+            while (reader.next() != XMLStreamConstants.START_ELEMENT) {}
+            say(reader.getElementText());
+        }
+    }
+
+    @Test
+    void anExternalEntityIsReadFromTheNodesDisk() throws IOException {
+        Path file = Files.writeString(directory.resolve("entity.txt"), "machine");
+
+        assertThat(Stage.run(ReadsEntity.class, file.toUri().toString()).said).containsExactly("node", "node");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.lockstep.threads.jdk;
 import static dev.lockstep.threads.jdk.IdentityHashes.hash;
 import static dev.lockstep.threads.jdk.IdentityHashes.orZero;
 
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.GenericArrayType;
@@ -12,6 +13,7 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -86,7 +88,8 @@ final class CompositeHashes {
             return annotation.hashCode();
         }
         int sum = 0;
-        for (Map.Entry<?, ?> member : ((Map<?, ?>) JdkFields.get(handler, "memberValues")).entrySet()) {
+        for (Map.Entry<?, ?> member :
+                ((Map<?, ?>) Objects.requireNonNull(Privileged.read(handler, "memberValues"))).entrySet()) {
             sum += (127 * member.getKey().hashCode()) ^ ofMember(member.getValue());
         }
         return sum;

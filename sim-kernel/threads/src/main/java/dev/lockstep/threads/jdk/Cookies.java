@@ -5,6 +5,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
+import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.net.HttpCookie;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ages cookies by the node's clock. Their own creation time is left alone, because the JDK's cookie store compares it with the machine's. */
+/** Ages cookies by the node's clock. */
 public final class Cookies {
     private static final Pattern EXPIRES = Pattern.compile("(?i);\\s*expires\\s*=\\s*\"?\\w+,? ([^;\"]+)");
     private static final Pattern MAX_AGE = Pattern.compile("(?i);\\s*max-age\\s*=");
@@ -50,6 +51,12 @@ public final class Cookies {
             cookies.get(0).setMaxAge(secondsUntil(expires.group(1)));
         }
         return cookies;
+    }
+
+    /** Serves the copy of {@code CookieManager}, which sorts cookies by age. */
+    @ReplacesInternal(value = "java/net/HttpCookie", since = COMPLETE_JDK)
+    public static long getCreationTime(HttpCookie cookie) {
+        return ofIncarnation().creationMillis.computeIfAbsent(cookie, unseen -> Clocks.epochMillis());
     }
 
     private static Cookies ofIncarnation() {

@@ -5,6 +5,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.time.zone.ZoneRules;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SimpleTimeZone;
@@ -108,38 +110,43 @@ public final class CurrentTime {
         CurrentTime state = Incarnation.current().service(CurrentTime.class, CurrentTime::new);
         if (record != null && state.stampedRecords.add(record)) {
             long thread = GuestThread.currentThread().threadId();
-            JdkFields.set(
+            Privileged.write(
                     record,
                     "instant",
                     Instant.ofEpochSecond(0, Incarnation.current().epochNanos()));
-            JdkFields.set(record, "sequenceNumber", state.logRecords++);
-            JdkFields.set(record, "threadID", (int) thread);
-            JdkFields.set(record, "longThreadID", thread);
+            Privileged.write(record, "sequenceNumber", state.logRecords++);
+            Privileged.write(record, "threadID", (int) thread);
+            Privileged.write(record, "longThreadID", thread);
         }
     }
 
     /** Sets the time of a new {@code javax.management.Notification}. */
     public static void stampNotification(Object notification) {
-        JdkFields.set(notification, "timeStamp", Clocks.epochMillis());
+        Privileged.write(notification, "timeStamp", Clocks.epochMillis());
+    }
+
+    /** Sets the id of a new {@code javax.management.MBeanServerDelegate}, which names the host and the time. */
+    public static void stampServerId(Object delegate) {
+        Privileged.write(delegate, "mbeanServerId", HostNames.ofNode() + "_" + Clocks.epochMillis());
     }
 
     /** Replaces the parts of a new {@code java.rmi.server.UID}. */
     public static void stampUid(Object uid) {
-        JdkFields.set(uid, "unique", (int) Randomness.seed());
-        JdkFields.set(uid, "time", Clocks.epochMillis());
-        JdkFields.set(uid, "count", (short) Randomness.seed());
+        Privileged.write(uid, "unique", (int) Randomness.seed());
+        Privileged.write(uid, "time", Clocks.epochMillis());
+        Privileged.write(uid, "count", (short) Randomness.seed());
     }
 
     /** Replaces the parts of a new {@code java.rmi.dgc.VMID}. */
     public static void stampVmid(Object vmid) {
-        JdkFields.set(vmid, "addr", Randomness.getSeed(Long.BYTES));
-        stampUid(JdkFields.get(vmid, "uid"));
+        Privileged.write(vmid, "addr", Randomness.getSeed(Long.BYTES));
+        stampUid(Objects.requireNonNull(Privileged.read(vmid, "uid")));
     }
 
     /** Replaces the parts of a new {@code java.rmi.server.ObjID}. */
     public static void stampObjId(Object id) {
-        JdkFields.set(id, "objNum", Randomness.seed());
-        stampUid(JdkFields.get(id, "space"));
+        Privileged.write(id, "objNum", Randomness.seed());
+        stampUid(Objects.requireNonNull(Privileged.read(id, "space")));
     }
 
     /** Sets the time of an entry that is about to be written, unless it has one. */

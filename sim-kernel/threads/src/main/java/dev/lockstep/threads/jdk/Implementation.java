@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -28,7 +29,7 @@ record Implementation(Class<?> declarer, boolean isAdded) {
             }
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
             MethodHandleInfo method =
-                    JdkFields.PRIVILEGED.revealDirect(lookup.findVirtual(type, name, MethodType.methodType(result)));
+                    Privileged.LOOKUP.revealDirect(lookup.findVirtual(type, name, MethodType.methodType(result)));
             Class<?> declarer = method.getDeclaringClass();
             return new Implementation(
                     declarer,

@@ -4,6 +4,7 @@ import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.InaccessibleObjectException;
@@ -18,6 +19,7 @@ import java.util.Formattable;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
@@ -140,7 +142,7 @@ public final class Texts {
         if (isOfJvm && thrown.getClass().getClassLoader() == null && areReplaced()) {
             String message = thrown.getMessage();
             if (message != null && message.contains(" @")) {
-                JdkFields.set(
+                Privileged.write(
                         thrown,
                         "detailMessage",
                         HASH_IN_MESSAGE.matcher(message).replaceAll("$1"));
@@ -157,7 +159,7 @@ public final class Texts {
         }
         String field = WRAPPED.get(declarer.getName());
         if (field != null) {
-            return wrapper -> of(JdkFields.get(wrapper, field));
+            return wrapper -> of(Objects.requireNonNull(Privileged.read(wrapper, field)));
         }
         if (declarer.getPackageName().startsWith("java.util")
                 || declarer.getPackageName().equals("jdk.internal.util")) {
@@ -182,7 +184,7 @@ public final class Texts {
         } else if (declarer == AtomicReferenceArray.class) {
             return object -> ofAtomicArray((AtomicReferenceArray<?>) object);
         } else if (declarer == EventObject.class) {
-            return event -> nameOf(event.getClass()) + "[source=" + orNull(JdkFields.get(event, "source")) + "]";
+            return event -> nameOf(event.getClass()) + "[source=" + orNull(Privileged.read(event, "source")) + "]";
         } else if (declarer == Class.class) {
             return type -> type.toString().replace(((Class<?>) type).getName(), nameOf((Class<?>) type));
         } else if (declarer == ByteArrayOutputStream.class) {

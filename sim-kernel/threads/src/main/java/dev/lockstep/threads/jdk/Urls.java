@@ -6,12 +6,11 @@ import dev.lockstep.threads.files.GuestFileInputStream;
 import dev.lockstep.threads.files.NodeUrls;
 import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.VarHandle;
-import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URL;
 import java.net.URLConnection;
@@ -25,7 +24,8 @@ import java.util.function.Supplier;
  * excluded, because the JDK would fetch it by FTP.
  */
 public final class Urls {
-    private static final Supplier<VarHandle> HOST_ADDRESS = Suppliers.memoize(Urls::hostAddressField);
+    private static final Supplier<VarHandle> HOST_ADDRESS =
+            Suppliers.memoize(() -> Privileged.field(URL.class, "hostAddress"));
 
     private Urls() {}
 
@@ -42,14 +42,6 @@ public final class Urls {
             HOST_ADDRESS.get().set(url, HostNames.resolve(host.toLowerCase(Locale.ROOT)));
         }
         return url;
-    }
-
-    private static VarHandle hostAddressField() {
-        try {
-            return JdkInternals.privilegedLookup().findVarHandle(URL.class, "hostAddress", InetAddress.class);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JDK's URL does not cache the address of its host", e);
-        }
     }
 
     @Replaces(URL.class)

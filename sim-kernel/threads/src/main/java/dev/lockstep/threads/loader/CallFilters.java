@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
@@ -11,6 +12,7 @@ import dev.lockstep.threads.jdk.CurrentTime;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.StandardStreams;
 import dev.lockstep.threads.jdk.Texts;
+import dev.lockstep.threads.jdk.XmlReferences;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +42,7 @@ final class CallFilters {
     private static final String PRINT_WRITER = "java/io/PrintWriter";
     private static final String MESSAGE_FORMAT = "java/text/MessageFormat";
     private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
+    private static final String RESOLVE_ENTITY = "(Ljava/lang/String;Ljava/lang/String;)Lorg/xml/sax/InputSource;";
     private static final String JAR_WITH_MANIFEST = "(Ljava/io/OutputStream;Ljava/util/jar/Manifest;)V";
 
     private final MethodNode method;
@@ -55,11 +58,18 @@ final class CallFilters {
         this.path = path;
     }
 
-    /** Corrects the log records that the JDK creates and passes to a guest's logger, handler or filter. */
+    /** Corrects what the JDK passes to a guest's method: a log record, or the system id of an XML entity. */
     static void filterParameters(MethodNode method) {
         if (method.desc.startsWith("(Ljava/util/logging/LogRecord;)") && !Modifier.isStatic(method.access)) {
             method.instructions.insert(
                     Bytecode.list(new VarInsnNode(ALOAD, 1), Bytecode.call(CurrentTime.class, "stampLogRecord")));
+        } else if (method.name.equals("resolveEntity")
+                && method.desc.equals(RESOLVE_ENTITY)
+                && !Modifier.isStatic(method.access)) {
+            method.instructions.insert(Bytecode.list(
+                    new VarInsnNode(ALOAD, 2),
+                    Bytecode.call(XmlReferences.class, "ofNode"),
+                    new VarInsnNode(ASTORE, 2)));
         }
     }
 
@@ -146,6 +156,7 @@ final class CallFilters {
                     "javax/management/MBeanServerNotification",
                     "javax/management/remote/JMXConnectionNotification" ->
                 call.desc.contains("JJ") ? null : stamping("stampNotification");
+            case "javax/management/MBeanServerDelegate" -> stamping("stampServerId");
             case "java/rmi/server/UID" -> hasNoArguments ? stamping("stampUid") : null;
             case "java/rmi/server/ObjID" -> hasNoArguments ? stamping("stampObjId") : null;
             case "java/rmi/dgc/VMID" -> stamping("stampVmid");

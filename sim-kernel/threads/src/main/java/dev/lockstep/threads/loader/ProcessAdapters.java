@@ -3,12 +3,15 @@ package dev.lockstep.threads.loader;
 import static org.objectweb.asm.Opcodes.ACONST_NULL;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2;
+import static org.objectweb.asm.Opcodes.DUP_X1;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.lockstep.threads.jdk.PropertiesTable;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.process.Formatting;
+import dev.lockstep.threads.process.KerberosNames;
 import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.process.UrlHandlers;
 import java.text.DateFormat;
@@ -16,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.security.auth.kerberos.KerberosPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -33,6 +37,7 @@ final class ProcessAdapters {
     private static final String STRING = "Ljava/lang/String;";
     private static final String INPUT = "Ljava/io/InputStream;";
     private static final String CHANNEL = "Ljava/nio/channels/ReadableByteChannel;";
+    private static final String FILE = "Ljava/io/File;";
     private static final String PATH = "Ljava/nio/file/Path;";
     private static final String CHARSET = "Ljava/nio/charset/Charset;";
     private static final String STYLE = "Ljava/time/format/FormatStyle;";
@@ -51,6 +56,13 @@ final class ProcessAdapters {
         addNames();
         addStreams();
         addUrls();
+        addPrincipals();
+        add(
+                "java/util/Properties",
+                completing(PropertiesTable.class, "install"),
+                "<init>()",
+                "<init>(I)",
+                "<init>(Ljava/util/Properties;)");
     }
 
     private interface Adapter {
@@ -174,6 +186,12 @@ final class ProcessAdapters {
                 "<init>(Ljava/io/PrintStream;)");
         Adapter scanner = completing(Formatting.class, "localizeScanner");
         add("java/util/Scanner", scanner, "<init>(" + STRING + ")", "<init>(Ljava/lang/Readable;)");
+        add(
+                "java/util/Scanner",
+                scanner,
+                "<init>(" + FILE + ")",
+                "<init>(" + FILE + STRING + ")",
+                "<init>(" + FILE + CHARSET + ")");
         for (String source : List.of(INPUT, CHANNEL, PATH)) {
             add("java/util/Scanner", scanner, "<init>(" + source + STRING + ")", "<init>(" + source + CHARSET + ")");
             add(
@@ -183,6 +201,22 @@ final class ProcessAdapters {
                             scanner.adapt(method, owner, overload(call, source + CHARSET))),
                     "<init>(" + source + ")");
         }
+    }
+
+    private static void addPrincipals() {
+        String principal = "javax/security/auth/kerberos/KerberosPrincipal";
+        Adapter named = (method, owner, call) -> Bytecode.list(
+                Bytecode.op(DUP_X1),
+                Bytecode.call(KerberosNames.class, "withRealm"),
+                Bytecode.op(SWAP),
+                overload(call, STRING + "I"));
+        add(principal, named, "<init>(" + STRING + "I)");
+        add(
+                principal,
+                (method, owner, call) -> after(
+                        Bytecode.list(new LdcInsnNode(KerberosPrincipal.KRB_NT_PRINCIPAL)),
+                        named.adapt(method, owner, call)),
+                "<init>(" + STRING + ")");
     }
 
     /** Calls one of the two constructors that take a handler. */
@@ -267,7 +301,8 @@ final class ProcessAdapters {
 
     /** Returns a call with the other adaptations that it needs. */
     private static InsnList further(MethodNode method, String owner, MethodInsnNode call) {
-        InsnList adapted = CallAdapters.adapt(method, owner, call);
+        InsnList withFile = FileArguments.adapt(method, owner, call);
+        InsnList adapted = withFile == null ? CallAdapters.adapt(method, owner, call) : withFile;
         return adapted == null ? Bytecode.list(Bytecode.copy(call)) : adapted;
     }
 
@@ -277,7 +312,8 @@ final class ProcessAdapters {
             case "parallelSetAll" -> "setAll";
             default -> null;
         };
-        return name == null ? null : Bytecode.list(new MethodInsnNode(call.getOpcode(), call.owner, name, call.desc));
+        String descriptor = call.desc.replace("java/lang/Comparable", ClassNames.OBJECT);
+        return name == null ? null : Bytecode.list(new MethodInsnNode(call.getOpcode(), call.owner, name, descriptor));
     }
 
     /** Discards the receiver and the arguments, each of which takes one slot. */

@@ -4,10 +4,10 @@ import com.google.common.base.Throwables;
 import com.sun.management.ThreadMXBean;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.process.GuestProcess;
-import dev.lockstep.threads.process.JdkFields;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.scheduler.ThreadDump;
 import java.lang.invoke.MethodType;
 import java.lang.management.LockInfo;
@@ -260,8 +260,7 @@ public final class ThreadsBean extends PlatformBean implements ThreadMXBean {
         StackTraceElement[] stack = depth == 0 ? new StackTraceElement[0] : thread.getStackTrace();
         ThreadInfo info =
                 Infos.create(monitorsContention ? 0 : UNKNOWN, Arrays.copyOf(stack, Math.min(depth, stack.length)));
-        BiConsumer<String, @Nullable Object> set =
-                (field, value) -> JdkFields.set(ThreadInfo.class, info, field, value);
+        BiConsumer<String, @Nullable Object> set = (field, value) -> Privileged.write(info, field, value);
         set.accept("threadId", thread.threadId());
         set.accept("threadName", thread.getName());
         set.accept("threadState", thread.getState());

@@ -1,5 +1,8 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.random.Mix;
+import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Poll;
 import dev.lockstep.threads.scheduler.Scheduler;
 import dev.lockstep.threads.scheduler.WaitQueue;
@@ -9,12 +12,15 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.spi.AbstractSelectableChannel;
 import java.nio.channels.spi.AbstractSelector;
+import java.util.AbstractSet;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.Spliterator;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +31,12 @@ final class GuestSelector extends AbstractSelector {
     private final Scheduler scheduler;
     private final WaitQueue waiters;
 
-    /** Like the JDK's key set, this one may change while a thread iterates over it. */
-    private final Set<GuestSelectionKey> keys = new CopyOnWriteArraySet<>();
+    /** Like the JDK's key set, these may change while a thread iterates over them. Keys are selected in this order. */
+    private final List<GuestSelectionKey> keys = new CopyOnWriteArrayList<>();
 
     private final Set<SelectionKey> selected = new LinkedHashSet<>();
     private boolean isWoken;
+    private long registrations;
 
     GuestSelector(Tcp tcp) {
         super(GuestSelectorProvider.INSTANCE);
@@ -42,9 +49,17 @@ final class GuestSelector extends AbstractSelector {
         requireOpen();
         GuestSelectionKey key = new GuestSelectionKey(this, channel, endpointOf(channel));
         key.interestOps(operations).attach(attachment);
-        keys.add(key);
+        keys.add(positionOfNewKey(), key);
         key.endpoint.keys.add(key);
         return key;
+    }
+
+    /** The JDK keeps keys in hash sets, so their order differs between processes, but not between selections. */
+    private int positionOfNewKey() {
+        Incarnation incarnation = Incarnation.current();
+        return RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision())
+                ? Math.floorMod(Mix.mix(incarnation.hashSalt(), registrations++), keys.size() + 1)
+                : keys.size();
     }
 
     private static Endpoint endpointOf(AbstractSelectableChannel channel) {
@@ -69,7 +84,22 @@ final class GuestSelector extends AbstractSelector {
     @Override
     public Set<SelectionKey> keys() {
         requireOpen();
-        return Collections.unmodifiableSet(keys);
+        return Collections.unmodifiableSet(new AbstractSet<GuestSelectionKey>() {
+            @Override
+            public Iterator<GuestSelectionKey> iterator() {
+                return keys.iterator();
+            }
+
+            @Override
+            public Spliterator<GuestSelectionKey> spliterator() {
+                return keys.spliterator();
+            }
+
+            @Override
+            public int size() {
+                return keys.size();
+            }
+        });
     }
 
     @Override

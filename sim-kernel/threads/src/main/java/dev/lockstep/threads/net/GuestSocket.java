@@ -8,6 +8,9 @@ import static java.net.StandardSocketOptions.SO_REUSEADDR;
 import static java.net.StandardSocketOptions.SO_SNDBUF;
 import static java.net.StandardSocketOptions.TCP_NODELAY;
 
+import com.google.common.base.Strings;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -40,6 +43,7 @@ public class GuestSocket extends Socket {
     private int timeoutMillis;
     private boolean isOutputShutdown;
     private boolean isUrgentDataInline;
+    private boolean isDirect;
 
     GuestSocket(Connection connection, @Nullable SocketChannel channel) throws SocketException {
         super(new AbsentSocketImpl());
@@ -56,6 +60,7 @@ public class GuestSocket extends Socket {
         if (proxy.type() != Proxy.Type.DIRECT) {
             throw Incarnation.current().reject("it opens a socket through a proxy");
         }
+        isDirect = true;
     }
 
     protected GuestSocket(@Nullable SocketImpl implementation) throws SocketException {
@@ -115,6 +120,7 @@ public class GuestSocket extends Socket {
             throw new SocketException("Already connected");
         }
         requireBlocking();
+        rejectDefaultProxy(target);
         try {
             if (Hosts.isUnknown(target)) {
                 throw Hosts.unknown(target.getHostString());
@@ -125,6 +131,19 @@ public class GuestSocket extends Socket {
         } catch (IOException e) {
             release();
             throw e;
+        }
+    }
+
+    /** The JDK would connect a plain socket through the SOCKS proxy that the system properties name. */
+    private void rejectDefaultProxy(InetSocketAddress target) {
+        if (channel == null
+                && !isDirect
+                && RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())
+                && !Strings.isNullOrEmpty(SystemProperties.getProperty("socksProxyHost"))
+                && (target.isUnresolved() || !target.getAddress().isLoopbackAddress())) {
+            throw Incarnation.current()
+                    .reject(
+                            "it opens a socket through a proxy (java.net.Socket.connect) [remedy: remove the property socksProxyHost]");
         }
     }
 

@@ -4,8 +4,7 @@ import com.google.common.base.Suppliers;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.scheduler.JdkInternals;
-import java.lang.invoke.MethodHandles;
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
@@ -14,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +21,15 @@ import org.jspecify.annotations.Nullable;
  * Keeps the lookups that JDK code makes for a guest from the machine's name service, as when a deserialized URL is
  * compared. It wraps the JVM's resolver, which still serves all other threads.
  *
- * <p>The JVM caches the result of looking up a name for all threads, even a failure, so such a lookup is rejected rather
- * than answered. The names of the local host and of an address are unknown, which their callers expect.
+ * <p>It also turns off the JVM's cache of names, which would answer a guest with what another thread has looked up. The
+ * names of the local host and of an address are unknown, which their callers expect.
  */
 final class JdkLookupGuard implements InvocationHandler {
     private static final Supplier<JdkLookupGuard> INSTALLED = Suppliers.memoize(JdkLookupGuard::create);
 
-    private final MethodHandles.Lookup lookup;
     private final Object previous;
 
-    private JdkLookupGuard(MethodHandles.Lookup lookup, Object previous) {
-        this.lookup = lookup;
+    private JdkLookupGuard(Object previous) {
         this.previous = previous;
     }
 
@@ -49,17 +47,25 @@ final class JdkLookupGuard implements InvocationHandler {
     }
 
     private static JdkLookupGuard wrapResolver() throws Throwable {
-        MethodHandles.Lookup lookup = JdkInternals.privilegedLookup();
         boolean isLazy = Runtime.version().feature() > 17;
         Field field = InetAddress.class.getDeclaredField(isLazy ? "resolver" : "nameService");
-        VarHandle resolver = lookup.findStaticVarHandle(InetAddress.class, field.getName(), field.getType());
+        VarHandle resolver = Privileged.field(InetAddress.class, field.getName());
         Object previous = isLazy
-                ? lookup.unreflect(InetAddress.class.getDeclaredMethod("resolver"))
+                ? Privileged.LOOKUP
+                        .unreflect(InetAddress.class.getDeclaredMethod("resolver"))
                         .invoke()
                 : resolver.get();
-        JdkLookupGuard guard = new JdkLookupGuard(lookup, previous);
+        JdkLookupGuard guard = new JdkLookupGuard(previous);
         resolver.setVolatile(Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, guard));
+        disableCache();
         return guard;
+    }
+
+    private static void disableCache() throws ClassNotFoundException {
+        Class<?> policy = Class.forName("sun.net.InetAddressCachePolicy");
+        Privileged.field(policy, "cachePolicy").setVolatile(0);
+        Privileged.field(policy, "negativeCachePolicy").setVolatile(0);
+        ((Map<?, ?>) Privileged.field(InetAddress.class, "cache").get()).clear();
     }
 
     @Override
@@ -68,7 +74,7 @@ final class JdkLookupGuard implements InvocationHandler {
         if (method.getDeclaringClass() == Object.class
                 || !GuestRuntime.isGuestThread()
                 || !RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision())) {
-            return lookup.unreflect(method).bindTo(previous).invokeWithArguments(operands);
+            return Privileged.LOOKUP.unreflect(method).bindTo(previous).invokeWithArguments(operands);
         }
         if (operands.get(0) instanceof String host && !isForLocalHost()) {
             throw Incarnation.current()

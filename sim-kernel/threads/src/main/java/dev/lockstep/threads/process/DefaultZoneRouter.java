@@ -9,6 +9,7 @@ import static org.objectweb.asm.Opcodes.V17;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -38,7 +39,7 @@ final class DefaultZoneRouter extends ClassLoader {
 
     private static final Class<?> TYPE_OF_ZONES = TimeZone.getTimeZone("UTC").getClass();
     private static final Class<?> TYPE_OF_ROUTER = new DefaultZoneRouter().define();
-    private static final VarHandle DEFAULT = JdkFields.ofStatic(TimeZone.class, "defaultTimeZone", TimeZone.class);
+    private static final VarHandle DEFAULT = Privileged.field(TimeZone.class, "defaultTimeZone");
 
     /** {@code equals} reads these fields of its argument directly. */
     private static final List<String> COMPARED_FIELDS = List.of("checksum", "rawOffset", "rawOffsetDiff");
@@ -58,7 +59,7 @@ final class DefaultZoneRouter extends ClassLoader {
             try {
                 Object router = TYPE_OF_ROUTER.getConstructor(Supplier.class).newInstance(target);
                 for (String name : COMPARED_FIELDS) {
-                    VarHandle field = JdkFields.of(TYPE_OF_ZONES, name, int.class);
+                    VarHandle field = Privileged.field(TYPE_OF_ZONES, name);
                     field.set(router, (int) field.get(ofHost));
                 }
                 DEFAULT.setVolatile((TimeZone) router);

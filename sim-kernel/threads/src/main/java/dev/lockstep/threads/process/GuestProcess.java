@@ -28,6 +28,7 @@ public final class GuestProcess {
             NetworkDefaults.class,
             AccessControl.class,
             LoginConfigurations.class,
+            SaslMechanisms.class,
             SerialFilters.class,
             JdbcDrivers.class,
             NamingContexts.class,

@@ -3,7 +3,10 @@ package dev.lockstep.threads.process;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
+import java.security.NoSuchAlgorithmException;
+import java.security.URIParameter;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.Configuration;
@@ -26,9 +29,19 @@ public final class LoginConfigurations {
     public static Configuration getConfiguration() {
         LoginConfigurations own = current();
         if (own.installed == null) {
-            own.installed = new LoginFile();
+            own.installed = new LoginFile(null);
         }
         return own.installed;
+    }
+
+    @Replaces(value = Configuration.class, since = COMPLETE_JDK)
+    public static Configuration getInstance(String type, Configuration.@Nullable Parameters parameters)
+            throws NoSuchAlgorithmException {
+        if (!type.equalsIgnoreCase("JavaLoginConfig")) {
+            return Configuration.getInstance(type, parameters);
+        }
+        return new LoginFile(
+                parameters instanceof URIParameter file ? file.getURI().toString() : null);
     }
 
     private static LoginConfigurations current() {
@@ -62,7 +75,7 @@ public final class LoginConfigurations {
                 @Nullable Configuration configuration)
                 throws LoginException {
             super(name, subject, handler, configuration == null ? getConfiguration() : configuration);
-            JdkFields.set(LoginContext.class, this, "contextClassLoader", Plugins.loader());
+            Privileged.write(this, "contextClassLoader", Plugins.loader());
         }
     }
 }

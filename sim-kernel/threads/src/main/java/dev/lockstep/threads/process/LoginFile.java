@@ -21,11 +21,18 @@ import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
-/** The JAAS configuration in the file that {@code java.security.auth.login.config} names on the node's disk. */
+/** The JAAS configuration in the file on the node's disk. */
 final class LoginFile extends Configuration {
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
-    private Map<String, List<AppConfigurationEntry>> entries = read();
+    private final @Nullable String given;
+    private Map<String, List<AppConfigurationEntry>> entries;
+
+    /** @param given the file's location, or null for that in {@code java.security.auth.login.config} */
+    LoginFile(@Nullable String given) {
+        this.given = given;
+        entries = read(given);
+    }
 
     @Override
     public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
@@ -35,11 +42,11 @@ final class LoginFile extends Configuration {
 
     @Override
     public void refresh() {
-        entries = read();
+        entries = read(given);
     }
 
-    private static Map<String, List<AppConfigurationEntry>> read() {
-        String location = SystemProperties.getProperty("java.security.auth.login.config");
+    private static Map<String, List<AppConfigurationEntry>> read(@Nullable String given) {
+        String location = given == null ? SystemProperties.getProperty("java.security.auth.login.config") : given;
         if (location == null) {
             return Map.of();
         }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The defaults of {@code java.net} and {@code java.rmi} that a guest has set, except those that its URL connections start with. */
 public final class NetworkDefaults {
-    private @Nullable ProxySelector proxySelector = ProxySelector.of(null);
+    private @Nullable ProxySelector proxySelector;
+    private boolean hasProxySelector;
     private @Nullable Authenticator authenticator;
     private @Nullable CookieHandler cookieHandler;
     private @Nullable FileNameMap fileNameMap;
@@ -81,17 +82,21 @@ public final class NetworkDefaults {
         return Incarnation.current().service(NetworkDefaults.class, NetworkDefaults::new);
     }
 
-    /** The default proxy selector, which at first connects directly. */
+    /** The default proxy selector, which at first follows the guest's system properties. */
     public static final class Proxies {
         private Proxies() {}
 
         @Replaces(value = ProxySelector.class, since = COMPLETE_JDK)
         public static void setDefault(@Nullable ProxySelector selector) {
             current().proxySelector = selector;
+            current().hasProxySelector = true;
         }
 
         @Replaces(value = ProxySelector.class, since = COMPLETE_JDK)
         public static @Nullable ProxySelector getDefault() {
+            if (!current().hasProxySelector) {
+                setDefault(Plugins.createCopy("sun.net.spi.DefaultProxySelector", ProxySelector.class));
+            }
             return current().proxySelector;
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.process;
 
+import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.util.Optional;
@@ -16,6 +17,24 @@ final class Plugins {
 
     static <T> T create(String className, Class<T> type) throws ReflectiveOperationException {
         return loader().loadClass(className).asSubclass(type).getConstructor().newInstance();
+    }
+
+    /** Returns an instance of the guest's copy of a JDK class. */
+    static <T> T createCopy(String className, Class<T> type) {
+        try {
+            return Class.forName(
+                            CallSites.COPY_PREFIX + className,
+                            true,
+                            Incarnation.current().loader())
+                    .asSubclass(type)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw new IllegalStateException("cannot copy " + className, e);
+        }
     }
 
     /** Returns an instance, unless the class is absent or is the JDK's. */

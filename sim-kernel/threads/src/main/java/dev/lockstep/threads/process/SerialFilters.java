@@ -4,6 +4,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
@@ -45,7 +46,7 @@ public final class SerialFilters {
     public static void apply(ObjectInputStream in) {
         ObjectInputFilter filter = COMPLETE_JDK.isIn(Incarnation.current().revision()) ? getSerialFilter() : null;
         if (filter != null) {
-            JdkFields.set(ObjectInputStream.class, in, "serialFilter", filter);
+            Privileged.write(in, "serialFilter", filter);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.threads.security;
 
 import dev.lockstep.threads.jdk.Randomness;
-import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -25,7 +25,7 @@ public final class DefaultRandomness {
                 if (owner.getModule().isNamed()) {
                     Arrays.stream(owner.getDeclaredFields())
                             .filter(DefaultRandomness::leadsToRandomness)
-                            .forEach(field -> fields.add(handleOf(field)));
+                            .forEach(field -> fields.add(Privileged.field(field.getDeclaringClass(), field.getName())));
                 }
             }
             return fields;
@@ -70,13 +70,5 @@ public final class DefaultRandomness {
                 && (field.getType() == SecureRandom.class
                         ? !Modifier.isFinal(field.getModifiers())
                         : field.getType().getName().matches(".*Generator(Spi|Core)"));
-    }
-
-    private static VarHandle handleOf(Field field) {
-        try {
-            return JdkInternals.privilegedLookup().unreflectVarHandle(field);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot access " + field, e);
-        }
     }
 }

@@ -40,8 +40,9 @@ public final class JdkCopies {
             new Library(
                     "java.base",
                     RuntimeFeature.COMPLETE_JDK,
-                    List.of("sun/net/", "javax/net/ssl/Https"),
-                    "javax/net/ssl/HttpsURLConnection|sun/net/(NetworkClient|\\w*Progress\\w+)"
+                    List.of("sun/net/", "javax/net/ssl/Https", "java/net/CookieManager", "java/net/InMemory"),
+                    "javax/net/ssl/HttpsURLConnection|sun/net/(NetworkClient|\\w*Progress\\w+|spi/DefaultProxySelector)"
+                            + "|java/net/(CookieManager|InMemoryCookieStore)"
                             + "|sun/net/www/(HeaderParser|MessageHeader|MeteredStream|URLConnection)"
                             + "|sun/net/www/(http|protocol/https?|protocol/http/ntlm)/(?!AuthenticatorKeys)\\w+",
                     List.of(
@@ -49,6 +50,7 @@ public final class JdkCopies {
                             "jdk/internal/access/SharedSecrets",
                             "jdk/internal/util/Exceptions",
                             "sun/net/ApplicationProxy",
+                            "sun/net/SocksProxy",
                             "sun/net/util/IPAddressUtil",
                             "sun/net/util/ProxyUtil",
                             "sun/net/www/ParseUtil",
@@ -67,6 +69,12 @@ public final class JdkCopies {
                             "jdk/internal/ref/CleanerFactory",
                             "jdk/internal/util/Exceptions",
                             "sun/net/util/IPAddressUtil")),
+            new Library(
+                    "java.security.sasl",
+                    RuntimeFeature.COMPLETE_JDK,
+                    List.of("com/sun/security/sasl/"),
+                    "com/sun/security/sasl/(?!Provider)((digest|util)/)?\\w+",
+                    List.of("sun/security/util/HexDumpEncoder")),
             new Library(
                     "jdk.httpserver",
                     RuntimeFeature.COMPLETE_JDK,

@@ -27,8 +27,8 @@ record AuditRule(Role role, int sinks, String reason, MemberPattern pattern, int
         HARMLESS,
         /** A known difference from a real JVM, for the member and for the JDK code that uses it. */
         DIFFERENCE,
-        /** Like a known difference, but yet to be simulated. */
-        PENDING
+        /** A method of Lockstep that the rewriter calls before or after a member, and that keeps these of its sinks from the guest. */
+        ADAPTER
     }
 
     static List<AuditRule> read(String resource) {

@@ -11,11 +11,15 @@ import dev.lockstep.threads.loader.CallGraph.Reach;
 import dev.lockstep.threads.loader.RewriterProbe.Treatment;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Derives which members of the JDK's API reach a {@link Sink}, and how each of them is handled. */
 final class JdkAudit {
@@ -26,7 +30,8 @@ final class JdkAudit {
     private final CallGraph graph;
     private final Reach reach;
     private final Reach beyondDifferences;
-    private final Reach beyondPending;
+    private final List<AuditRule> adapters;
+    private final Set<AuditRule> usedAdapters = new HashSet<>();
     private final Map<String, JdkClass> classes = JdkClass.readAll();
     private int rejectedWholesale;
 
@@ -35,7 +40,6 @@ final class JdkAudit {
         REJECTED,
         HARMLESS,
         KNOWN_DIFFERENCE,
-        PENDING,
         UNHANDLED
     }
 
@@ -44,13 +48,14 @@ final class JdkAudit {
     /**
      * A member that reaches a sink.
      *
-     * @param open the sinks that decide the status
+     * @param called the member, or the overload that the rewriter calls instead
+     * @param open the sinks of {@code called} that decide the status
      */
-    record Finding(JdkMember member, int sinks, Status status, int open, Reach reach) {
+    record Finding(JdkMember member, int sinks, Status status, JdkMember called, int open, Reach reach) {
         String chains() {
             return Sink.in(open).stream()
-                    .map(sink -> sink + ": "
-                            + reach.chain(member, sink).stream()
+                    .map(sink -> sink + ": " + (called.equals(member) ? "" : member + " > ")
+                            + reach.chain(called, sink).stream()
                                     .map(JdkMember::toString)
                                     .collect(Collectors.joining(" > ")))
                     .collect(Collectors.joining("\n"));
@@ -63,7 +68,7 @@ final class JdkAudit {
                 classes, rules, entries.stream().map(Entry::member).toList());
         reach = graph.new Reach(EnumSet.of(Role.CUT));
         beyondDifferences = graph.new Reach(EnumSet.of(Role.CUT, Role.DIFFERENCE));
-        beyondPending = graph.new Reach(EnumSet.of(Role.CUT, Role.DIFFERENCE, Role.PENDING));
+        adapters = rules.stream().filter(rule -> rule.role() == Role.ADAPTER).toList();
     }
 
     List<Finding> findings() {
@@ -83,7 +88,7 @@ final class JdkAudit {
             if (isInherited
                     && reach.of(member) != 0
                     && !member.owner.name.equals(ClassNames.OBJECT)
-                    && probe.treatmentOf(entry.owner, member) != Treatment.UNCHANGED) {
+                    && isHandled(judge(entry))) {
                 addBypasses(entry.owner, member, bypasses);
             }
         }
@@ -93,9 +98,7 @@ final class JdkAudit {
     private void addBypasses(JdkClass type, JdkMember member, List<String> bypasses) {
         for (JdkClass subtype : type.subtypes) {
             if (member.equals(subtype.resolve(member.name + member.descriptor))) {
-                if (subtype.isApi
-                        && probe.isResolved(subtype)
-                        && probe.treatmentOf(subtype, member) == Treatment.UNCHANGED) {
+                if (subtype.isApi && probe.isResolved(subtype) && !isHandled(judge(new Entry(subtype, member)))) {
                     bypasses.add(member + " through " + subtype.name);
                 }
                 addBypasses(subtype, member, bypasses);
@@ -103,16 +106,23 @@ final class JdkAudit {
         }
     }
 
+    /** Call this after {@link #findings}. */
     List<AuditRule> unusedRules() {
-        return reach.unusedRules();
+        return reach.unusedRules().stream()
+                .filter(rule -> !usedAdapters.contains(rule))
+                .toList();
     }
 
-    /** Returns whether a member of the API matches the pattern. */
-    boolean hasMember(MemberPattern pattern) {
+    /** Returns whether a member of the API matches the pattern, and, if so required, has no substitute that takes precedence over its rejection. */
+    boolean hasMember(MemberPattern pattern, boolean mustBeRejected) {
         return classes.values().stream()
                 .filter(type -> type.isApi && pattern.mayMatch(type.name.replace('/', '.') + "."))
                 .flatMap(type -> type.members().values().stream())
-                .anyMatch(member -> pattern.matches(member.toString()));
+                .filter(member -> pattern.matches(member.toString()))
+                .anyMatch(member -> !mustBeRejected
+                        || !probe.isResolved(member.owner)
+                        || (member.is(VISIBLE)
+                                && probe.treatmentOf(member.owner, member).isRejected()));
     }
 
     String scope() {
@@ -125,7 +135,9 @@ final class JdkAudit {
         addMembers(type, members);
         boolean isRejected = RejectedCalls.describe(type.name, "anyMethod", "()V", LoadSettings.LATEST) != null;
         for (JdkMember member : members.values()) {
-            if (isRejected && (!probe.isResolved(type) || probe.treatmentOf(type, member) == Treatment.REJECTED)) {
+            if (isRejected
+                    && (!probe.isResolved(type)
+                            || probe.treatmentOf(type, member).isRejected())) {
                 rejectedWholesale++;
             } else {
                 entries.add(new Entry(type, member));
@@ -150,25 +162,53 @@ final class JdkAudit {
         }
     }
 
+    private static boolean isHandled(Finding finding) {
+        return finding.status == Status.SIMULATED || finding.status == Status.REJECTED;
+    }
+
+    /** A substitute answers for all sinks of the member. Code around the member or its overload answers only for those that are listed for it. */
     private Finding judge(Entry entry) {
         JdkMember member = entry.member;
         int sinks = reach.of(member);
         Treatment treatment = probe.treatmentOf(entry.owner, member);
-        if (treatment != Treatment.UNCHANGED) {
-            Status status = treatment == Treatment.REJECTED ? Status.REJECTED : Status.SIMULATED;
-            return new Finding(member, sinks, status, sinks, reach);
+        JdkMember called = treatment.isKept() ? member : overloadIn(treatment, entry);
+        int left = called == null || treatment.isRejected() ? 0 : reach.of(called) & ~adaptedSinks(treatment);
+        if (called == null || left == 0) {
+            Status status = treatment.isRejected() ? Status.REJECTED : Status.SIMULATED;
+            return new Finding(member, sinks, status, member, sinks, reach);
         }
-        int harmful = sinks & ~graph.listed(member, Set.of(Role.HARMLESS));
-        int unknown = harmful & beyondDifferences.of(member) & ~graph.listed(member, Set.of(Role.DIFFERENCE));
-        int unhandled = unknown & beyondPending.of(member) & ~graph.listed(member, Set.of(Role.PENDING));
+        int harmful = left & ~graph.listed(called, Set.of(Role.HARMLESS));
+        int unhandled = harmful & beyondDifferences.of(called) & ~graph.listed(called, Set.of(Role.DIFFERENCE));
         if (unhandled != 0) {
-            return new Finding(member, sinks, Status.UNHANDLED, unhandled, beyondPending);
+            return new Finding(member, sinks, Status.UNHANDLED, called, unhandled, beyondDifferences);
         }
-        if (unknown != 0) {
-            return new Finding(member, sinks, Status.PENDING, unknown, beyondDifferences);
+        if (harmful != 0) {
+            return new Finding(member, sinks, Status.KNOWN_DIFFERENCE, called, harmful, reach);
         }
-        return harmful != 0
-                ? new Finding(member, sinks, Status.KNOWN_DIFFERENCE, harmful, reach)
-                : new Finding(member, sinks, Status.HARMLESS, sinks, reach);
+        return new Finding(
+                member, sinks, (sinks & ~left) == 0 ? Status.HARMLESS : Status.SIMULATED, called, left, reach);
+    }
+
+    private @Nullable JdkMember overloadIn(Treatment treatment, Entry entry) {
+        return treatment.calls().stream()
+                .filter(call -> call.owner.equals(entry.owner.name))
+                .map(call ->
+                        Objects.requireNonNull(entry.owner.resolve(call.name + probe.originalOf(call.desc)), call.name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private int adaptedSinks(Treatment treatment) {
+        int sinks = 0;
+        for (MethodInsnNode call : treatment.calls()) {
+            String signature = MemberPattern.signature(call.owner, call.name, call.desc);
+            for (AuditRule adapter : adapters) {
+                if (adapter.pattern().matches(signature)) {
+                    usedAdapters.add(adapter);
+                    sinks |= adapter.sinks();
+                }
+            }
+        }
+        return sinks;
     }
 }

@@ -38,7 +38,7 @@ class JdkAuditTest {
     @BeforeAll
     void audit() throws IOException {
         assumeTrue(JDK == 17 || JDK == 25, "the rules are kept for JDK 17 and 25");
-        JdkAudit audit = new JdkAudit(Stream.of("sinks.txt", "harmless.txt", "differences.txt", "pending.txt")
+        JdkAudit audit = new JdkAudit(Stream.of("sinks.txt", "harmless.txt", "differences.txt")
                 .flatMap(resource -> AuditRule.read(resource).stream())
                 .toList());
         findings = audit.findings();
@@ -46,7 +46,8 @@ class JdkAuditTest {
         unusedRules = audit.unusedRules();
         unusedRejections = RejectedCalls.lines().stream()
                 .filter(line -> line.startsWith(" ") && (!line.contains("@") || line.endsWith("@" + JDK)))
-                .filter(line -> !audit.hasMember(new MemberPattern(line.replaceAll("^ +([+-] )?| @.*", ""))))
+                .filter(line -> !audit.hasMember(
+                        new MemberPattern(line.replaceAll("^ +([+-] )?| @.*", "")), line.contains("+ ")))
                 .toList();
         System.out.println("JDK " + JDK + ": " + audit.scope() + "\n" + counts());
         String report = System.getProperty("audit.report");
@@ -81,7 +82,6 @@ class JdkAuditTest {
     @Test
     void everyRuleMatchesSomething() {
         assertThat(unusedRules.stream()
-                        .filter(rule -> rule.role() != AuditRule.Role.PENDING)
                         .filter(rule -> rule.jdk() == 0 || rule.jdk() == JDK)
                         .map(rule -> "\n" + rule.role() + " " + rule.pattern()))
                 .isEmpty();
@@ -149,9 +149,10 @@ class JdkAuditTest {
         "SIMULATED, java.util.Date.<init>()",
         "SIMULATED, java.util.Timer.<init>()",
         "SIMULATED, java.net.Socket.connect(SocketAddress)",
-        "REJECTED, java.lang.ProcessBuilder.start()",
+        "SIMULATED, java.rmi.server.UID.<init>()",
+        "REJECTED, java.util.logging.LogManager.<init>()",
         "HARMLESS, java.util.concurrent.atomic.LongAdder.add(long)",
-        "KNOWN_DIFFERENCE, java.rmi.server.UID.<init>()"
+        "KNOWN_DIFFERENCE, java.lang.System.mapLibraryName(String)"
     })
     void theRewriterAndTheRulesDecideTheStatus(Status status, String member) {
         assertThat(findingsOf(member).map(Finding::status)).containsExactly(status);

@@ -20,7 +20,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Rewrites every copied class of the running JDK's HTTP code, including the paths that no program takes. */
+/** Rewrites every copied class of the running JDK's HTTP and SASL code, including the paths that no program takes. */
 class JdkCopiesTest {
     private final GuestClasses classes = new GuestClasses(getClass().getClassLoader(), LoadSettings.LATEST);
     private final ClassLoader loader = new GuestLoader(classes);
@@ -47,6 +47,8 @@ class JdkCopiesTest {
         assertThat(gaps).anyMatch(gap -> gap.contains("com.sun.security.ntlm.Client"));
         assertThat(gaps)
                 .filteredOn(gap -> !gap.contains("com.sun.security.ntlm.Client"))
+                // only with java.net.useSystemProxies
+                .filteredOn(gap -> !gap.matches(".*/DefaultProxySelector.*(loadLibrary|native).*"))
                 .isEmpty();
     }
 
@@ -81,7 +83,7 @@ class JdkCopiesTest {
 
     private static List<String> copiedClasses() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String module : List.of("java.base", "java.net.http", "jdk.httpserver")) {
+        for (String module : List.of("java.base", "java.net.http", "jdk.httpserver", "java.security.sasl")) {
             try (ModuleReader reader = ModuleLayer.boot()
                     .configuration()
                     .findModule(module)

@@ -11,6 +11,8 @@ import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V17;
 
+import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.jdk.Texts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,11 +30,13 @@ final class RewriterProbe {
 
     private final ClassPath path = new ClassPath(RewriterProbe.class.getClassLoader(), LoadSettings.LATEST);
 
-    enum Treatment {
-        SIMULATED,
-        REJECTED,
-        UNCHANGED
-    }
+    /**
+     * What becomes of a use of a member.
+     *
+     * @param isKept whether the member's own code still runs
+     * @param calls the other methods that the rewritten code calls
+     */
+    record Treatment(boolean isRejected, boolean isKept, List<MethodInsnNode> calls) {}
 
     /** Returns whether this JVM has resolved the class's module. It resolves incubating modules only on request. */
     boolean isResolved(JdkClass type) {
@@ -45,8 +49,7 @@ final class RewriterProbe {
         boolean isKept = false;
         for (AbstractInsnNode instruction : rewrittenUse(owner, member)) {
             if (instruction instanceof MethodInsnNode call) {
-                boolean isSame = call.owner.equals(owner.name) && call.name.equals(member.name);
-                if (isSame && Type.getArgumentCount(call.desc) == Type.getArgumentCount(member.descriptor)) {
+                if (isSame(call, owner, member) || onlyDelegates(call, owner, member)) {
                     isKept = true;
                 } else {
                     calls.add(call);
@@ -54,12 +57,36 @@ final class RewriterProbe {
             }
             isKept |= instruction instanceof FieldInsnNode field && field.owner.equals(owner.name);
         }
-        if (calls.stream().anyMatch(call -> call.owner.equals(HOOKS) && call.name.equals("reject"))) {
-            return Treatment.REJECTED;
+        boolean isRejected = calls.stream().anyMatch(call -> call.owner.equals(HOOKS) && call.name.equals("reject"));
+        return isOverridden(owner, member)
+                ? new Treatment(isRejected, false, List.of())
+                : new Treatment(isRejected, isKept, calls);
+    }
+
+    /** Returns a rewritten descriptor with the JDK's names. */
+    String originalOf(String descriptor) {
+        return path.substitutions().inverse().mapMethodDesc(descriptor);
+    }
+
+    private boolean isSame(MethodInsnNode call, JdkClass owner, JdkMember member) {
+        return call.owner.equals(owner.name)
+                && call.name.equals(member.name)
+                && originalOf(call.desc).equals(member.descriptor);
+    }
+
+    /** All calls of {@code toString} and {@code hashCode} are redirected, but for most classes only to call the original. */
+    private boolean onlyDelegates(MethodInsnNode call, JdkClass owner, JdkMember member) {
+        Class<?> type = path.hostClass(owner.name);
+        if (type == null
+                || type.isInterface()
+                || !member.isOverridable()
+                || !path.substitutions().typeFor(owner.name).equals(owner.name)) {
+            return false;
         }
-        // the other hooks only mark places where threads may switch
-        boolean isAdapted = calls.stream().anyMatch(call -> !call.owner.equals(HOOKS));
-        return !isKept || isAdapted || isOverridden(owner, member) ? Treatment.SIMULATED : Treatment.UNCHANGED;
+        return (call.owner.equals(Type.getInternalName(Texts.class))
+                        && call.name.equals("of")
+                        && !Texts.isComputed(type))
+                || (call.owner.equals(Type.getInternalName(IdentityHashes.class)) && !IdentityHashes.isComputed(type));
     }
 
     /** Returns whether guests instantiate a subclass of the owner that has its own version of the method. */
