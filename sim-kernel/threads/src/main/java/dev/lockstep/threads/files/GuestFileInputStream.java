@@ -1,5 +1,7 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.File;
 import java.io.FileInputStream;
@@ -9,7 +11,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
-import java.util.Objects;
 
 /** An input stream that reads a file on the node's disk. */
 @Replaces(FileInputStream.class)
@@ -25,7 +26,20 @@ public class GuestFileInputStream extends InputStream {
     }
 
     public GuestFileInputStream(GuestFileDescriptor descriptor) {
-        this.descriptor = Objects.requireNonNull(descriptor);
+        this.descriptor = descriptor.equals(GuestFileDescriptor.in)
+                        && RuntimeFeature.COMPLETE_JDK.isIn(
+                                Incarnation.current().revision())
+                ? standardInput()
+                : descriptor;
+    }
+
+    private static GuestFileDescriptor standardInput() {
+        try {
+            return new GuestFileDescriptor(
+                    OpenFile.forStream(NodeFiles.pathOf(new File("/dev/null")), StandardOpenOption.READ));
+        } catch (FileNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     public final GuestFileDescriptor getFD() {

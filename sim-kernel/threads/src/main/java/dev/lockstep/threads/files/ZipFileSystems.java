@@ -2,6 +2,7 @@ package dev.lockstep.threads.files;
 
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,13 @@ public final class ZipFileSystems {
     @Replaces(value = FileSystems.class, since = RuntimeFeature.COMPLETE_JDK)
     public static FileSystem newFileSystem(Path path, Map<String, ?> environment) throws IOException {
         FileSystem opened = FileSystems.newFileSystem(path, environment);
+        if (opened.getClass().getName().equals("jdk.nio.zipfs.ZipFileSystem")) {
+            // the time of the directories that have no entry
+            Privileged.write(
+                    opened,
+                    "zfsDefaultTimeStamp",
+                    TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos()));
+        }
         List<FileSystem> all = current().all;
         all.removeIf(other -> !other.isOpen());
         all.add(opened);

@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.AbstractMap;

@@ -9,6 +9,7 @@ import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 
+import dev.lockstep.threads.scheduler.Privileged;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

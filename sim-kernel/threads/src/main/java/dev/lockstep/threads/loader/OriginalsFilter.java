@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.scheduler.Privileged;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.lang.invoke.MethodHandle;

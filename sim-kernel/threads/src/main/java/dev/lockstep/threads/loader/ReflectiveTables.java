@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.invoke.SerializedLambda;
 import java.util.Arrays;

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the guests' copy of {@code java.util.concurrent} the same access to JDK internals as the original, so that
@@ -12,6 +13,9 @@ import java.util.List;
  */
 public final class JdkInternals {
     private static final List<Integer> SUPPORTED = List.of(17, 21, 25);
+
+    /** Is kept, because creating one generates a class. */
+    private static volatile MethodHandles.@Nullable Lookup privileged;
 
     private JdkInternals() {}
 
@@ -67,6 +71,15 @@ public final class JdkInternals {
 
     /** Returns a lookup with access to JDK-internal members, obtained through the {@code jdk.unsupported} module. */
     public static MethodHandles.Lookup privilegedLookup() throws ReflectiveOperationException {
+        MethodHandles.Lookup lookup = privileged;
+        if (lookup == null) {
+            lookup = newPrivilegedLookup();
+            privileged = lookup;
+        }
+        return lookup;
+    }
+
+    private static MethodHandles.Lookup newPrivilegedLookup() throws ReflectiveOperationException {
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         Constructor<?> constructor =
                 (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
