@@ -17,8 +17,8 @@ class ManualSyntaxTest {
 
     private static final CommandSyntax SYNTAX = new CommandSyntax();
 
-    /** Options of other programs that the manual mentions: the bug zoo. */
-    private static final Set<String> FOREIGN = Set.of("--workers");
+    /** Options of other programs that the manual mentions: the bug zoo and the JVM. */
+    private static final Set<String> FOREIGN = Set.of("--workers", "--add-opens", "--add-exports", "--patch-module");
 
     static List<Page> pages() {
         return Page.all();
