@@ -175,7 +175,7 @@ public record ServerOptions(
     }
 
     List<String> jvmOptions(Placeholders placeholders) {
-        return jvmOptions == null ? List.of() : placeholders.expand("jvmOptions", jvmOptions);
+        return jvmOptions == null ? List.of() : placeholders.expand("jvmOptions", JvmOptions.linesOf(jvmOptions));
     }
 
     Map<String, String> environment(Placeholders placeholders) {

@@ -6,9 +6,11 @@ import java.util.regex.Pattern;
 
 /** Splits pasted text into JVM options, and recognizes those that a simulated run does not need. */
 final class JvmOptionSyntax {
+    private static final String QUOTES = "(?<![^\\s=])(\"[^\"]*\"|'[^']*')";
+    private static final Pattern QUOTES_OR_COMMENT = Pattern.compile(QUOTES + "|(?<!\\S)#.*");
+
     /** Text in quotes, or else the space before an option. A value may contain spaces without being quoted. */
-    private static final Pattern QUOTES_OR_BOUNDARY =
-            Pattern.compile("(?<![^\\s=])(\"[^\"]*\"|'[^']*')|\\s+(?=[\"']?-[A-Za-z-])");
+    private static final Pattern QUOTES_OR_BOUNDARY = Pattern.compile(QUOTES + "|\\s+(?=[\"']?-[A-Za-z-])");
 
     private static final Pattern QUOTED = Pattern.compile("^([^=\"']*=)?([\"'])(.*)\\2$");
     private static final Pattern WITH_VALUE =
@@ -49,15 +51,22 @@ final class JvmOptionSyntax {
     /** Returns the single options, each as one argument and without the quotes of a shell. */
     static List<String> split(List<String> entries) {
         List<String> options = new ArrayList<>();
-        entries.stream()
-                .flatMap(String::lines)
-                .map(line -> line.strip().replaceFirst("\\s+\\\\$", ""))
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        linesOf(entries).stream()
                 .map(line -> QUOTES_OR_BOUNDARY.matcher(line).replaceAll(match -> match.group(1) == null ? "\n" : "$1"))
                 .flatMap(String::lines)
                 .map(option -> QUOTED.matcher(option).replaceFirst("$1$3"))
                 .forEach(option -> add(options, option));
         return options;
+    }
+
+    /** Returns the lines that have options, without comments, byte order marks and the continuations of a shell. */
+    static List<String> linesOf(List<String> entries) {
+        return entries.stream()
+                .flatMap(entry -> entry.replace("\uFEFF", "").lines())
+                .map(line -> QUOTES_OR_COMMENT.matcher(line).replaceAll(match -> match.group(1) == null ? "" : "$1"))
+                .map(line -> line.strip().replaceFirst("(^|\\s+)\\\\$", ""))
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     private static void add(List<String> options, String option) {
@@ -85,6 +94,10 @@ final class JvmOptionSyntax {
             return "a guest runs from its class path; list its jars in the option jars";
         } else if (option.matches("(--(patch-module|upgrade-module-path|limit-modules)|-Xbootclasspath).*")) {
             return "a guest cannot change the classes of the JDK; remove it";
+        } else if (option.matches("\\d+(-\\d*)?:-.*")) {
+            return "the JVM does not understand a range of JDK versions; remove the range, or the line";
+        } else if (!option.startsWith("-") && option.contains("$")) {
+            return "no shell reads it; list the options themselves";
         } else if (option.startsWith("@")) {
             return "a run must not depend on a file of this machine; list the options of that file instead";
         }

@@ -53,6 +53,11 @@ public final class JvmOptions {
         return entries.isEmpty() ? NONE : new JvmOptions(JvmOptionSyntax.split(entries));
     }
 
+    /** Returns the lines of such entries without their comments, in which placeholders must not be expanded. */
+    public static List<String> linesOf(List<String> entries) {
+        return JvmOptionSyntax.linesOf(entries);
+    }
+
     /**
      * Checks an environment variable.
      *

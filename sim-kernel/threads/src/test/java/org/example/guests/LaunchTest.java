@@ -91,6 +91,13 @@ class LaunchTest {
     }
 
     @Test
+    void aPastedFileMayHaveAByteOrderMarkCommentsAndWindowsLineEnds() {
+        String file = "\uFEFF# the heap\r\n-Xmx1g # don't raise it\r\n\r\n  -Da=\"b #c\" -Dd=e#f \\\r\n\\\n#-Xms9g\r\n";
+
+        assertThat(JvmOptions.parse(List.of(file)).forRealProcess()).containsExactly("-Xmx1g", "-Da=b #c", "-Dd=e#f");
+    }
+
+    @Test
     void contradictoryHeapSizesAndOptionsInTheEnvironmentAreRefused() {
         GuestProgram program = GuestProgram.of(Describes.class);
 
