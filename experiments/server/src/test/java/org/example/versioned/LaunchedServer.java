@@ -3,6 +3,7 @@ package org.example.versioned;
 import dev.lockstep.server.ClientConfig;
 import dev.lockstep.server.ServerClient;
 import java.io.IOException;
+import java.util.concurrent.FutureTask;
 import java.util.zip.CRC32;
 
 /** Logs how it was started, and then does what the variable {@code MODE} says. It serves nothing. */
@@ -22,10 +23,17 @@ public final class LaunchedServer {
                 }
                 throw new IllegalStateException("a bug");
             }
+            case "swallows" -> {
+                FutureTask<Boolean> start = new FutureTask<>(() -> {
+                    reflect();
+                    return true;
+                });
+                start.run();
+            }
             case "spins" -> {
                 long end = System.nanoTime() + 20_000_000;
                 while (System.nanoTime() < end) {
-                    Thread.onSpinWait();
+                    // no hint that it waits
                 }
             }
             default -> {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.node.Message;
 import dev.lockstep.threads.GuestProgram;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,11 @@ class PollingTest {
                     }
                 }
                 case "queue" -> until(() -> queue.poll() != null);
+                case "empty queue" -> until(() -> !queue.isEmpty());
+                case "blocking queue" -> {
+                    Queue<String> idle = new LinkedBlockingQueue<>();
+                    until(() -> !idle.isEmpty() || hasInput.get());
+                }
                 case "computing" -> until(() -> false);
                 default -> throw new IllegalArgumentException(how);
             }
@@ -89,7 +96,7 @@ class PollingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"read", "select", "yield", "hint", "queue"})
+    @ValueSource(strings = {"read", "select", "yield", "hint", "queue", "empty queue", "blocking queue"})
     void pollingForInputMayExceedTheSpinLimit(String how) {
         assertThat(Stage.run(1, program(how)).timed).singleElement().asString().matches("10[0-2]ms done");
     }
@@ -100,6 +107,41 @@ class PollingTest {
         assertThatThrownBy(() -> Stage.run(1, program(how)))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("spins for more than 10 ms");
+    }
+
+    static final class Consumes extends Script {
+        private volatile boolean hasMessage;
+
+        @Override
+        void run() {
+            fork("consumer", () -> {
+                while (!hasMessage) {
+                    Thread.onSpinWait();
+                }
+                say("done");
+            });
+        }
+
+        @Override
+        public void receive(int from, Message message) {
+            hasMessage = true;
+        }
+    }
+
+    record Input() implements Message {
+        @Override
+        public int sizeBytes() {
+            return 1;
+        }
+    }
+
+    @Test
+    void aLibraryWithoutSocketsOrTimersMayPollForItsNextMessage() {
+        Stage stage = new Stage(1, GuestProgram.of(Consumes.class).withSpinLimit(Duration.ofMillis(10)), 1);
+        stage.simulation.runUntil(100_000_000);
+        stage.simulation.input(0, new Input());
+
+        assertThat(stage.run().said).containsExactly("done");
     }
 
     @Test

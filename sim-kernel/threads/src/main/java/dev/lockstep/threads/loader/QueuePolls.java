@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.IRETURN;
 
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Poll;
@@ -20,21 +21,42 @@ public final class QueuePolls {
             return;
         }
         for (MethodNode method : copy.methods) {
-            if ((method.name.startsWith("poll") || method.name.startsWith("peek")) && method.desc.startsWith("()")) {
-                for (AbstractInsnNode instruction : method.instructions.toArray()) {
-                    if (instruction.getOpcode() == ARETURN) {
-                        method.instructions.insertBefore(
-                                instruction, Bytecode.list(Bytecode.op(DUP), Bytecode.call(QueuePolls.class, "found")));
-                    }
+            String hook = hookFor(method);
+            if (hook == null) {
+                continue;
+            }
+            for (AbstractInsnNode instruction : method.instructions.toArray()) {
+                if (instruction.getOpcode() == ARETURN || instruction.getOpcode() == IRETURN) {
+                    method.instructions.insertBefore(
+                            instruction, Bytecode.list(Bytecode.op(DUP), Bytecode.call(QueuePolls.class, hook)));
                 }
             }
         }
     }
 
-    /** Called with the result of each poll. */
-    public static void found(@Nullable Object element) {
-        if (element == null) {
+    private static @Nullable String hookFor(MethodNode method) {
+        return switch (method.name) {
+            case "poll", "pollFirst", "pollLast", "peek", "peekFirst", "peekLast" -> "found";
+            case "size", "drainTo" -> "counted";
+            case "isEmpty" -> "tested";
+            default -> null;
+        };
+    }
+
+    /** Called with each number of elements. */
+    public static void counted(int elements) {
+        tested(elements == 0);
+    }
+
+    /** Called with the result of each test for emptiness. */
+    public static void tested(boolean isEmpty) {
+        if (isEmpty) {
             Incarnation.current().scheduler().notePoll(Poll.MEMORY);
         }
+    }
+
+    /** Called with the result of each poll. */
+    public static void found(@Nullable Object element) {
+        tested(element == null);
     }
 }

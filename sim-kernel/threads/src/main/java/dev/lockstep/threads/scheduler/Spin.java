@@ -4,6 +4,8 @@ import java.util.Collection;
 
 /** The time for which a thread has run without blocking, and what it has polled meanwhile. */
 final class Spin {
+    private static final long LONG_NANOS = 100_000_000;
+
     /** The virtual time since the thread last blocked. */
     long nanos;
 
@@ -39,7 +41,7 @@ final class Spin {
     boolean exceeds(long limitNanos, Collection<GuestThread> threads) {
         if (nanos - excusedNanos > limitNanos
                 && awaitsThread
-                && threads.stream().anyMatch(Spin::canBringInput)) {
+                && (threads.stream().anyMatch(Spin::canBringInput) || isIdle(threads))) {
             excusedNanos = nanos;
         }
         return nanos - excusedNanos > limitNanos;
@@ -50,9 +52,19 @@ final class Spin {
         return awaitsSocket || awaitsThread;
     }
 
+    /** Returns whether the thread has waited for input for so long that it is unlikely to be in the middle of some work. */
+    boolean hasPolledForLong() {
+        return isPolling() && nanos > LONG_NANOS;
+    }
+
     void end() {
         nanos = excusedNanos = 0;
         polledSocket = polledMemory = sawEndOfStream = awaitsSocket = awaitsThread = false;
+    }
+
+    /** Returns whether the process has answered all calls of the host, and so waits for the next message. */
+    private static boolean isIdle(Collection<GuestThread> threads) {
+        return threads.stream().noneMatch(thread -> thread.isCall);
     }
 
     /** Returns whether a thread will run again without the help of the threads that poll each other. */
