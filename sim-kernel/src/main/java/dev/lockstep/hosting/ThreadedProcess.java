@@ -15,4 +15,7 @@ public interface ThreadedProcess extends Runnable {
      * @param monotonicNanos the node's monotonic time
      */
     List<WaitingThread> waitingThreads(long monotonicNanos);
+
+    /** Describes a few calls that have failed only because they are not simulated, and whose exceptions the process has caught. */
+    List<String> survivedGaps();
 }

@@ -35,6 +35,7 @@ public final class SimulationHooks {
     private final NodeTable nodes;
     private final long eventLimit;
     private final SortedMap<Integer, List<WaitingThread>> waitingThreads = new TreeMap<>();
+    private final SortedMap<Integer, List<String>> survivedGaps = new TreeMap<>();
 
     SimulationHooks(Simulation simulation, EventLoop loop, SharedState shared, long eventLimit) {
         this.simulation = simulation;
@@ -204,6 +205,11 @@ public final class SimulationHooks {
         return waitingThreads;
     }
 
+    /** Returns the {@link ThreadedProcess#survivedGaps} of the same nodes. */
+    public SortedMap<Integer, List<String>> survivedGaps() {
+        return survivedGaps;
+    }
+
     void recordWaitingThreads() {
         long nowNanos = simulation.nowNanos();
         for (Partition partition : loop.all()) {
@@ -212,6 +218,7 @@ public final class SimulationHooks {
                     LocalClock clock = nodes.clock(node);
                     waitingThreads.put(
                             node, process.waitingThreads(clock == null ? nowNanos : clock.monotonicNanos(nowNanos)));
+                    survivedGaps.put(node, process.survivedGaps());
                 }
             });
         }

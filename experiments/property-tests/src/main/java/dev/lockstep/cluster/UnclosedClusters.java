@@ -1,5 +1,6 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.ConsoleText;
 import java.util.List;
@@ -46,7 +47,14 @@ public final class UnclosedClusters implements LauncherSessionListener, TestExec
         if (scope.isEmpty()) {
             return;
         }
-        String name = name(test);
+        try {
+            report(name(test), scope, result);
+        } catch (UnsupportedGuestException thrownByAnEarlierStep) {
+            // a run that cannot be simulated has no result
+        }
+    }
+
+    private void report(String name, ClusterScope scope, TestExecutionResult result) {
         Throwable failure = result.getThrowable().orElse(null);
         if (result.getStatus() != TestExecutionResult.Status.FAILED) {
             failure = scope.unseenFailure().orElse(null);

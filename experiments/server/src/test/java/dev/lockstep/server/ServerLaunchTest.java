@@ -3,12 +3,14 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,35 @@ final class ServerLaunchTest {
     @Test
     void aBugAfterALoggedProbeIsAViolationThatMentionsTheProbe() {
         assertThat(violationOf("options.environment.MODE=probes")).contains("a bug", "The cause may be", OPENS);
+    }
+
+    @Tag("ci")
+    @Test
+    void aServerThatSwallowsAGapAndServesNothingIsReportedWithTheGap() {
+        assertThat(violationOf("options.environment.MODE=swallows", "duration=60s"))
+                .contains("may be the cause", "LaunchedServer.reflect", OPENS);
+        assertThat(violationOf("duration=60s")).doesNotContain("may be the cause");
+    }
+
+    @Tag("ci")
+    @Test
+    void aGapInAStepTestSurvivesTheClosingOfItsCluster() {
+        assertThatThrownBy(() -> {
+                    try (TestCluster cluster = TestCluster.start(scenario("options.client.settings.reflects=true"))) {
+                        cluster.runFor(Duration.ofSeconds(1));
+                    }
+                })
+                .isInstanceOf(UnsupportedGuestException.class)
+                .hasMessageContaining(OPENS);
+    }
+
+    @Test
+    void aCommentAmongTheOptionsHasNoPlaceholders() {
+        ServerOptions options = (ServerOptions) scenario("options.jvmOptions=[\"# -Dtmp=${TMPDIR}\\n-Dzone=z${id}\"]")
+                .deployment()
+                .options();
+
+        assertThat(options.jvmOptionsOf(1, 2).forRealProcess()).containsExactly("-Dzone=z1");
     }
 
     @Tag("ci")

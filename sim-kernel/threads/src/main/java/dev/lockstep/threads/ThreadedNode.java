@@ -139,7 +139,8 @@ final class ThreadedNode implements NodeWrapper {
                     new SystemProperties(ClassPathFiles.addProperty(incarnation, program.properties())));
             incarnation.provide(ProcessLaunch.class, program.launch());
             if (RuntimeFeature.COMPLETE_JDK.isIn(context)) {
-                incarnation.watchGaps(CatchBlocks.OF_GUESTS);
+                incarnation.watchGaps(
+                        CatchBlocks.OF_GUESTS, context.hostServices().isRestart());
             }
             GuestProcess.install(incarnation, context.monotonicNanos(), context.clockNanos(), program.properties());
             tcp = Tcp.install(
@@ -250,6 +251,11 @@ final class ThreadedNode implements NodeWrapper {
                         ? new Hangs(incarnation)
                                 .atEnd(monotonicNanos, isStarting, isStarting ? undeliveredNanos : Incarnation.NEVER)
                         : List.of();
+            }
+
+            @Override
+            public List<String> survivedGaps() {
+                return incarnation.survivedGaps();
             }
 
             @Override

@@ -71,6 +71,8 @@ class GapsTest {
                 }
                 case "internal class" -> Class.forName("sun.nio.ch.SelChImpl").cast(SocketChannel.open());
                 case "internal method" -> Thread.class.getDeclaredMethod("start0");
+                case "rewritten class" -> throw new VerifyError("Bad type on operand stack\nException Details:");
+                case "rejected" -> new java.net.Socket().sendUrgentData(1);
                 case "unsupported" -> Files.readAttributes(Path.of("/"), "acl:*");
                 case "marked" -> throw Gaps.mark(new IOException("no df"), "it starts the program df", "Do without.");
                 case "internal field" ->
@@ -111,6 +113,16 @@ class GapsTest {
                 case "exits in a handler" -> {
                     Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> exit());
                     fork("worker", GapsTest::open).join();
+                }
+                case "exits in a class of its own loader" ->
+                    ((Runnable) new PluginLoader().define().getConstructor().newInstance()).run();
+                case "warns of a probe and ends" -> {
+                    try {
+                        open();
+                    } catch (RuntimeException e) {
+                        LOG.log(Level.WARNING, "falling back", e);
+                    }
+                    System.exit(0);
                 }
                 case "probes and exits" -> {
                     probe();
@@ -229,6 +241,34 @@ class GapsTest {
         }
     }
 
+    public static final class Plugin implements Runnable {
+        @Override
+        public void run() {
+            try {
+                Opener.open();
+            } catch (RuntimeException e) {
+                System.exit(1);
+            }
+        }
+    }
+
+    public static final class Opener {
+        private Opener() {}
+
+        public static void open() {
+            GapsTest.open();
+        }
+    }
+
+    static final class PluginLoader extends ClassLoader {
+        Class<?> define() throws IOException {
+            try (InputStream in = GapsTest.class.getResourceAsStream("GapsTest$Plugin.class")) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(null, bytes, 0, bytes.length);
+            }
+        }
+    }
+
     static void open() {
         try {
             java.util.zip.CRC32.class.getDeclaredField("crc").setAccessible(true);
@@ -246,6 +286,8 @@ class GapsTest {
         "internal class, sun.nio.ch.SelChImpl",
         "internal method, start0",
         "internal field, java.lang.Thread.eetop",
+        "rewritten class, (Bad type on operand stack)",
+        "rejected, turn off the feature",
         "unsupported, view=acl",
         "marked, it starts the program df"
     })
@@ -280,7 +322,8 @@ class GapsTest {
                 "exits in the catch block",
                 "exits through a helper",
                 "returns a status",
-                "exits in a handler"
+                "exits in a handler",
+                "exits in a class of its own loader"
             })
     void anExitBecauseOfAGapIsRejectedWithTheRemedy(String how) {
         assertThatThrownBy(() -> Stage.run(Ends.class, how))
@@ -292,6 +335,7 @@ class GapsTest {
     @ValueSource(
             strings = {
                 "probes and exits",
+                "warns of a probe and ends",
                 "probes and throws",
                 "probes and throws in the same method",
                 "logs a probe and exits later",
@@ -306,31 +350,62 @@ class GapsTest {
 
     static final class ChecksAtStart extends Script {
         private final String complaint;
+        private final int delayMillis;
 
-        ChecksAtStart(String complaint) {
+        ChecksAtStart(String complaint, int delayMillis) {
             this.complaint = complaint;
+            this.delayMillis = delayMillis;
         }
 
         @Override
         void run() throws InterruptedException {
-            try {
-                Binding.call();
-            } catch (LinkageError probe) {
-                say("absent");
+            for (String library : List.of("before", "required", "after")) {
+                try {
+                    System.loadLibrary(library);
+                } catch (LinkageError e) {
+                    Logger.getLogger("server").log(library.equals("required") ? Level.SEVERE : Level.INFO, "absent", e);
+                }
             }
-            Thread.sleep(1);
+            Thread.sleep(delayMillis);
             Logger.getLogger("server").severe(complaint);
             System.exit(3);
         }
     }
 
     @Test
-    void aLaterExitIsRejectedOnlyIfItComplainsOfTheMissingNativeCode() {
-        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native library is required"))
+    void aLaterExitIsRejectedOnlyIfItSoonComplainsOfTheMissingNativeCode() {
+        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native library is required", 1))
                 .isInstanceOf(UnsupportedGuestException.class)
-                .hasMessageContaining("loadLibrary");
-        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native transport has no port"))
+                .hasMessageContaining("loadLibrary) from required");
+        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "The native transport has no port", 1))
                 .isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> Stage.run(ChecksAtStart.class, "Corrupt block (native code is off)", 5_000))
+                .isInstanceOf(InvariantViolation.class);
+    }
+
+    static final class RefusesItsDisk extends Script {
+        @Override
+        void run() throws IOException {
+            var unused = Ends.status();
+            if (Files.exists(Path.of("/lock"))) {
+                System.exit(1);
+            }
+            Files.createFile(Path.of("/lock"));
+        }
+    }
+
+    @Test
+    void aSilentExitAfterARestartIsNotBlamedOnAProbe() {
+        Stage stage = new Stage(1, GuestProgram.of(RefusesItsDisk.class), 1);
+        stage.simulation.runUntil(1_000_000_000);
+        stage.simulation.kill(0);
+
+        assertThatThrownBy(() -> {
+                    stage.simulation.restart(0);
+                    stage.run();
+                })
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("exits with status 1");
     }
 
     @Test
@@ -346,13 +421,44 @@ class GapsTest {
                 .isInstanceOf(InvariantViolation.class);
     }
 
+    static final class LooksUpFields extends Script {
+        @Override
+        void run() {
+            lookUp(java.io.FileDescriptor.class, "fd");
+            lookUp(Thread.class, "threadLocalRandomProbe");
+        }
+
+        private void lookUp(Class<?> type, String field) {
+            try {
+                say(type.getDeclaredField(field).getName());
+            } catch (NoSuchFieldException e) {
+                say("absent");
+            }
+        }
+    }
+
+    @Test
+    void anOlderRevisionStillLacksTheFieldsThatSubstitutesHaveGained() {
+        assertThat(new Stage(1, GuestProgram.of(LooksUpFields.class), 1, 4).run().said)
+                .containsExactly("absent", "absent");
+        assertThat(Stage.run(LooksUpFields.class).said).containsExactly("fd", "threadLocalRandomProbe");
+    }
+
     static final class Scanned {
         private Scanned() {}
 
         static native void compress();
 
         static Object rejected() throws IOException {
-            return java.nio.channels.AsynchronousSocketChannel.open();
+            return java.rmi.registry.LocateRegistry.createRegistry(1099);
+        }
+
+        static Object program() throws IOException {
+            return new ProcessBuilder("df").start();
+        }
+
+        static Object publicMethod() throws NoSuchMethodException {
+            return java.util.zip.CRC32.class.getDeclaredMethod("reset");
         }
 
         static Object simulated() throws IOException {
@@ -377,13 +483,13 @@ class GapsTest {
 
         assertThat(result.places())
                 .extracting(GapScanner.Place::method)
-                .containsExactly("compress", "rejected", "reflective");
-        assertThat(result.places().get(1).target()).isEqualTo("java.nio.channels.AsynchronousSocketChannel.open");
-        assertThat(result.places().get(2).kind()).isEqualTo(OPENS);
+                .containsExactly("compress", "rejected", "program", "reflective");
+        assertThat(result.places().get(1).target()).isEqualTo("java.rmi.registry.LocateRegistry.createRegistry");
+        assertThat(result.places().get(3).kind()).isEqualTo(OPENS);
         assertThat(result.unreadable()).singleElement().asString().endsWith("Broken.class");
         assertThat(scan(classes, JvmOptions.parse(List.of(OPENS)).loadSettings())
                         .places())
-                .hasSize(2);
+                .hasSize(3);
     }
 
     private GapScanner.Result scan(Path classes, LoadSettings settings) {

@@ -250,7 +250,8 @@ public final class SimulatedRun {
             return new Ending("VIOLATION", ending.ledger.failing(atEnd(stall)), ending.measured);
         }
         checks().undecided(new Undecided(stall.invariant(), "the end of the run", 0, stall.detail()));
-        CheckLedger ledger = checks().completed(kernel().hooks().checkActivity(), this::atEnd);
+        CheckLedger ledger =
+                checks().completed(kernel().hooks().checkActivity(), violation -> atEnd(withGaps(violation)));
         return new Ending(ledger.violation() == null ? ending.stopped : "VIOLATION", ledger, ending.measured);
     }
 
@@ -280,7 +281,7 @@ public final class SimulatedRun {
                 throw mismatch;
             }
             ledger = checks().cutShort(
-                            kernel().hooks().checkActivity(), hungCalls().withStacks(e));
+                            kernel().hooks().checkActivity(), hungCalls().withStacks(withGaps(e)));
         } catch (CancellationException byListener) {
             throw byListener;
         } catch (MemoryLimits.Rejected limit) {
@@ -297,6 +298,11 @@ public final class SimulatedRun {
             stopped = "VIOLATION";
         }
         return new Ending(stopped, ledger, measured);
+    }
+
+    private InvariantViolation withGaps(InvariantViolation violation) {
+        return SurvivedGaps.addTo(
+                violation, kernel().hooks().survivedGaps(), scenario().cluster());
     }
 
     private HungCalls hungCalls() {

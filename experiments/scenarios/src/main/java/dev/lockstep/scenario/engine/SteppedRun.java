@@ -239,7 +239,8 @@ public final class SteppedRun {
 
     private void requireNoFailure() {
         if (rejected != null) {
-            throw rejected;
+            // a copy, because try-with-resources fails if closing throws the same exception as its body
+            throw new UnsupportedGuestException(String.valueOf(rejected.getMessage()));
         }
         if (violation != null) {
             throw violation;

@@ -59,15 +59,25 @@ public final class CatchBlocks {
 
     /** Returns the method of a frame, or null if its code is not available. */
     private static @Nullable CatchBlocks of(StackFrame frame) {
-        byte[] bytes = frame.getDeclaringClass().getClassLoader() instanceof GuestLoader loader
-                ? loader.classes().bytesOf(frame.getClassName().replace('.', '/'))
-                : null;
+        byte[] bytes = bytesOf(frame.getDeclaringClass());
         if (bytes == null) {
             return null;
         }
         CatchBlocks code = new CatchBlocks();
         code.read(bytes, frame.getMethodName(), frame.getDescriptor());
         return code.instructionAt(frame.getByteCodeIndex()) < 0 ? null : code;
+    }
+
+    private static byte @Nullable [] bytesOf(Class<?> type) {
+        OwnLoader own = OwnLoader.of(type.getClassLoader());
+        GuestLoader shared = type.getClassLoader() instanceof GuestLoader loader ? loader : null;
+        Definition definition = own != null
+                ? own.definitionOf(type)
+                : shared == null ? null : shared.definitions().definitionOf(type);
+        if (definition != null) {
+            return definition.bytes();
+        }
+        return shared == null ? null : shared.classes().bytesOf(Type.getInternalName(type));
     }
 
     /** Returns the positions in a line at which an instance of a class is constructed. */

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.process.OtherPrograms;
 import dev.lockstep.threads.scheduler.PackageAccess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -180,6 +182,10 @@ public final class GapScanner {
                         && made.getPrevious() instanceof LdcInsnNode constant
                         && constant.cst instanceof String reason) {
                     return Optional.of(verdictOf(reason));
+                } else if (made.owner.equals(Type.getInternalName(OtherPrograms.class))
+                        && (made.name.equals("exec") || made.name.startsWith("start"))) {
+                    return Optional.of(
+                            new Verdict("it starts a process", call.owner.replace('/', '.') + "." + call.name));
                 } else if (made.owner.equals(call.owner)) {
                     return Optional.ofNullable(accessTo(call.owner, false));
                 }
@@ -208,6 +214,15 @@ public final class GapScanner {
         return (isDeep ? module.isOpen(inPackage, guest) : module.isExported(inPackage, guest))
                 ? null
                 : new Verdict(new PackageAccess(module.getName(), inPackage, isDeep).option(), type.getName());
+    }
+
+    private boolean hasPublicMethod(String className, @Nullable String name) {
+        Class<?> type =
+                className.startsWith("[") || superclasses.containsKey(className) ? null : path.hostClass(className);
+        return type != null
+                && type.getModule().isExported(type.getPackageName(), guest)
+                && Arrays.stream(type.getMethods())
+                        .anyMatch(method -> method.getName().equals(name));
     }
 
     private final class MethodScanner extends MethodVisitor {
@@ -247,7 +262,10 @@ public final class GapScanner {
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
             boolean isReflection = owner.equals("java/lang/Class");
-            if (isReflection && named != null && LOOKUPS.contains(name)) {
+            if (isReflection
+                    && named != null
+                    && LOOKUPS.contains(name)
+                    && !(name.endsWith("Method") && hasPublicMethod(named, lastText))) {
                 add(accessTo(named, true));
             }
             lastClass = isReflection && name.equals("forName") && lastText != null ? lastText.replace('.', '/') : null;

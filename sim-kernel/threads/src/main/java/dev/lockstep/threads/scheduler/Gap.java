@@ -50,6 +50,16 @@ record Gap(Throwable thrown, String what, String remedy) {
                     NativeCode.isAbsent(thrown) ? message : "it needs native code (" + message + ")",
                     NATIVE_REMEDY);
         }
+        if (thrown instanceof VerifyError) {
+            return new Gap(
+                    thrown,
+                    "the JVM refuses a class that Lockstep has rewritten ("
+                            + String.valueOf(thrown.getMessage())
+                                    .lines()
+                                    .findFirst()
+                                    .orElse("") + ")",
+                    "If a real JVM refuses it too, the jars do not match. Otherwise this is a bug in Lockstep.");
+        }
         if (!isCandidate(thrown) || thrown.getClass().getClassLoader() != null) {
             return null;
         }
@@ -74,6 +84,12 @@ record Gap(Throwable thrown, String what, String remedy) {
                                 + message.replaceFirst(" \\(\\S+ (and \\S+ are|is) in .*", "") + ")",
                         RUNTIME_REMEDY)
                 : null;
+    }
+
+    /** Returns one line with the operation, its call site and the remedy. */
+    String describe() {
+        String site = CallSites.innermostMethod(CallSites.fromGuestCall(thrown.getStackTrace()));
+        return what + (site.equals(CallSites.UNKNOWN) ? "" : ", in " + site) + ". " + remedy;
     }
 
     private static @Nullable PackageAccess missingAccess(String message, ClassLoader loader) {

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.hosting.LogLine;
@@ -7,10 +8,13 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProcessExit;
 import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +26,16 @@ import org.jspecify.annotations.Nullable;
  *       instead stands for it.
  *   <li>The catch block or uncaught exception handler that handles it exits: by itself, or in a method that it calls
  *       after the gap was logged as an error or in the last line.
- *   <li>The process exits at the instant at which its last log line has reported the gap: as an error, unless the
- *       process ends because nothing is left to run.
- *   <li>Native code was missing, and the last error or the exception that ends the process says so in its own words.
+ * </ul>
+ *
+ * <p>Two weaker signs count only in a node's first incarnation. A later one has got past the probes of its start-up before,
+ * and more likely ends because of what a fault has left on its disk.
+ *
+ * <ul>
+ *   <li>The process exits at the instant at which its last log line has reported the gap: as an error or, if nothing is
+ *       left to run, on standard error.
+ *   <li>Native code was just found missing, and the last error or the exception that ends the process says so in its own
+ *       words, as a start-up check does.
  * </ul>
  */
 public final class Gaps {
@@ -36,6 +47,10 @@ public final class Gaps {
 
     private static final int MAX_THREADS = 16;
     private static final int MAX_SEEN = 16;
+    private static final int MAX_SUSPECTS = 3;
+
+    /** The time after which a process that lacks native code counts as having fallen back to Java. */
+    private static final long MAX_COMPLAINT_DELAY_NANOS = 1_000_000_000;
 
     /** A shorter message does not identify its exception in a log line. */
     private static final int MIN_MESSAGE = 20;
@@ -43,15 +58,17 @@ public final class Gaps {
     private static final int MESSAGE_PREFIX = 80;
     private static final String RUNTIME = "dev.lockstep.threads.";
     private static final Pattern NATIVE_WORDS = Pattern.compile("(?i:native (librar|code))|\\bJN[AI]\\b");
+    private static final Comparator<Seen> BY_PROMINENCE = Comparator.comparing(gap -> gap.prominence);
 
     private final Incarnation incarnation;
     private final Code code;
+    private final boolean isRestart;
     private final Map<Throwable, Mark> marks = new MapMaker().weakKeys().makeMap();
 
     /** The exceptions that a catch block has thrown instead of a gap, without naming it as their cause. */
     private final Map<Throwable, Gap> replacements = new MapMaker().weakKeys().makeMap();
 
-    /** The gaps that were caught last, oldest first. */
+    /** The gaps that were caught, oldest first. The least prominent are dropped. */
     private final List<Seen> seen = new ArrayList<>();
 
     /** The catch blocks that each thread has entered since a gap, and may still be in, by thread id. */
@@ -59,9 +76,6 @@ public final class Gaps {
 
     /** The gap that the last log line reports. */
     private @Nullable Seen justLogged;
-
-    private @Nullable Seen lastWarnedOf;
-    private @Nullable Seen missingNativeCode;
 
     /** The text of the last log line, if it is an error. */
     private String lastError = "";
@@ -79,12 +93,30 @@ public final class Gaps {
 
     private record Mark(String what, String remedy) {}
 
+    /** How a process has logged a gap, from the least to the most alarming. */
+    private enum Prominence {
+        NONE,
+        WARNING,
+        STANDARD_ERROR,
+        ERROR;
+
+        static Prominence of(LogLine line) {
+            return switch (line.level()) {
+                case INFO -> NONE;
+                case WARN -> line.logger().equals("stderr") ? STANDARD_ERROR : WARNING;
+                case ERROR -> ERROR;
+            };
+        }
+    }
+
     private static final class Seen {
         final Gap gap;
         final GuestThread thread;
-        boolean isLoggedAsError;
+        final long caughtNanos;
+        Prominence prominence = Prominence.NONE;
 
-        Seen(Gap gap, GuestThread thread) {
+        Seen(Gap gap, GuestThread thread, long caughtNanos) {
+            this.caughtNanos = caughtNanos;
             this.gap = gap;
             this.thread = thread;
         }
@@ -106,7 +138,8 @@ public final class Gaps {
         int sinceGap;
     }
 
-    Gaps(Incarnation incarnation, Code code) {
+    Gaps(Incarnation incarnation, Code code, boolean isRestart) {
+        this.isRestart = isRestart;
         this.incarnation = incarnation;
         this.code = code;
     }
@@ -158,10 +191,19 @@ public final class Gaps {
     @Nullable
     UnsupportedGuestException rejectionOf(Throwable failure) {
         Seen cause = among(failure);
-        if (cause == null && !(failure instanceof ProcessExit) && blamesNativeCode(failure.getMessage())) {
-            cause = missingNativeCode;
+        if (cause == null && !(failure instanceof ProcessExit) && mentionsNativeCode(failure.getMessage())) {
+            cause = missingNativeCode();
         }
         return cause == null ? null : rejection(cause);
+    }
+
+    /** Describes the gaps that the process has survived, each with its call site and remedy, the most prominent first. */
+    List<String> suspects() {
+        return byProminence()
+                .map(suspect -> suspect.gap.describe())
+                .distinct()
+                .limit(MAX_SUSPECTS)
+                .toList();
     }
 
     void caught(Throwable thrown) {
@@ -208,10 +250,7 @@ public final class Gaps {
         loggedNanos = incarnation.scheduler.nowNanos();
         lastError = line.level() == LogLine.Level.ERROR ? text : "";
         if (justLogged != null) {
-            justLogged.isLoggedAsError = line.level() == LogLine.Level.ERROR;
-            lastWarnedOf = line.level() == LogLine.Level.INFO ? lastWarnedOf : justLogged;
-            missingNativeCode =
-                    justLogged.gap.thrown() instanceof UnsatisfiedLinkError ? justLogged : missingNativeCode;
+            justLogged.prominence = Comparators.max(justLogged.prominence, Prominence.of(line));
         }
     }
 
@@ -231,35 +270,52 @@ public final class Gaps {
             boolean isDirect = isRuntime(current.frame)
                     || stack.stream().skip(current.depth + 1L).allMatch(Gaps::isRuntime);
             boolean isJustLogged = handled == justLogged && loggedNanos == incarnation.scheduler.nowNanos();
-            if (isDirect || isJustLogged || handled.isLoggedAsError) {
+            if (isDirect || isJustLogged || handled.prominence == Prominence.ERROR) {
                 throw incarnation.fail(rejection(handled));
             }
         }
+        Seen complaint = loggedNanos == incarnation.scheduler.nowNanos() ? justComplainedOf(current, status) : null;
+        if (complaint != null) {
+            throw incarnation.fail(rejection(complaint));
+        }
+        Stream.concat(Stream.ofNullable(handled), byProminence().filter(gap -> gap.prominence != Prominence.NONE))
+                .findFirst()
+                .ifPresent(suspect -> exit.addSuppressed(new UnsupportedGuestException(suspect.gap.describe())));
+    }
+
+    /** Returns the gap that the last log line before an exit blames, or null. */
+    private @Nullable Seen justComplainedOf(@Nullable Catch current, int status) {
         Seen last = justLogged;
         if (current == null
                 && last != null
-                && loggedNanos == incarnation.scheduler.nowNanos()
-                && (last.isLoggedAsError || status == 0)
+                && !isRestart
+                && last.prominence.compareTo(status == 0 ? Prominence.STANDARD_ERROR : Prominence.ERROR) >= 0
                 && !hasCaughtAnother()) {
-            throw incarnation.fail(rejection(last));
+            return last;
         }
         Throwable caught = incarnation.justCaught();
-        if (missingNativeCode != null
-                && loggedNanos == incarnation.scheduler.nowNanos()
-                && blamesNativeCode(lastError)
-                && (caught == null || blamesNativeCode(caught.getMessage()))) {
-            throw incarnation.fail(rejection(missingNativeCode));
-        }
-        Seen suspect = handled != null ? handled : lastWarnedOf;
-        if (suspect != null) {
-            exit.addSuppressed(new UnsupportedGuestException(suspect.gap.what() + ". " + suspect.gap.remedy()));
-        }
+        return mentionsNativeCode(lastError) && (caught == null || mentionsNativeCode(caught.getMessage()))
+                ? missingNativeCode()
+                : null;
     }
 
-    private boolean blamesNativeCode(@Nullable String text) {
-        return missingNativeCode != null
-                && text != null
-                && NATIVE_WORDS.matcher(text).find();
+    /** Returns the native code whose absence a complaint can be about, or null. */
+    private @Nullable Seen missingNativeCode() {
+        return byProminence()
+                .filter(candidate -> !isRestart
+                        && candidate.gap.thrown() instanceof UnsatisfiedLinkError
+                        && incarnation.scheduler.nowNanos() - candidate.caughtNanos <= MAX_COMPLAINT_DELAY_NANOS)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the gaps that were logged most alarmingly first, and the latest first among equals. */
+    private Stream<Seen> byProminence() {
+        return Lists.reverse(seen).stream().sorted(BY_PROMINENCE.reversed());
+    }
+
+    private static boolean mentionsNativeCode(@Nullable String text) {
+        return text != null && NATIVE_WORDS.matcher(text).find();
     }
 
     private boolean hasCaughtAnother() {
@@ -307,14 +363,10 @@ public final class Gaps {
             }
         }
         if (seen.size() == MAX_SEEN) {
-            seen.remove(0);
+            seen.remove(Collections.min(seen, BY_PROMINENCE));
         }
-        Seen first = new Seen(gap, incarnation.scheduler.running());
+        Seen first = new Seen(gap, incarnation.scheduler.running(), incarnation.scheduler.nowNanos());
         seen.add(first);
-        if (gap.thrown() instanceof UnsatisfiedLinkError
-                && (missingNativeCode == null || missingNativeCode != lastWarnedOf)) {
-            missingNativeCode = first;
-        }
         return first;
     }
 
@@ -335,8 +387,7 @@ public final class Gaps {
     private UnsupportedGuestException rejection(Seen cause) {
         Gap gap = cause.gap;
         StackTraceElement[] stack = CallSites.fromGuestCall(gap.thrown().getStackTrace());
-        return new UnsupportedGuestException(
-                incarnation.unsupported(gap.what(), cause.thread, stack).getMessage() + "\n" + gap.remedy());
+        return incarnation.unsupported(gap.what(), cause.thread, stack, gap.remedy());
     }
 
     /** Returns the frames of the calling thread, outermost first. */

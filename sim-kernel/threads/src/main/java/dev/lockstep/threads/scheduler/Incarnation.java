@@ -8,6 +8,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -88,8 +89,13 @@ public final class Incarnation {
     }
 
     /** Rejects the guest from now on if it ends because of something that is not simulated. */
-    public void watchGaps(Gaps.Code code) {
-        gaps = new Gaps(this, code);
+    public void watchGaps(Gaps.Code code, boolean isRestart) {
+        gaps = new Gaps(this, code, isRestart);
+    }
+
+    /** Implements {@link dev.lockstep.hosting.ThreadedProcess#survivedGaps}. */
+    public List<String> survivedGaps() {
+        return gaps == null || hasEnded() ? List.of() : gaps.suspects();
     }
 
     /** Adds a thread that starts in the next {@link #run}. */
@@ -150,7 +156,7 @@ public final class Incarnation {
      * Ends the run because the calling guest thread attempted an operation that cannot be simulated. The caller must
      * throw the returned error.
      *
-     * @param what a description of the operation
+     * @param what a description of the operation, which may end with a remedy: after a semicolon, or as {@code [remedy: ...]}
      */
     public Error reject(String what) {
         UnsupportedGuestException rejection =
@@ -281,16 +287,21 @@ public final class Incarnation {
                 : unsupported(String.valueOf(nativeCall.getMessage()), scheduler.running(), nativeCall.getStackTrace());
     }
 
-    UnsupportedGuestException unsupported(String what, GuestThread thread, StackTraceElement[] stack) {
+    private UnsupportedGuestException unsupported(String what, GuestThread thread, StackTraceElement[] stack) {
+        boolean hasRemedy = what.contains("; ") || what.contains("[remedy: ");
+        return unsupported(what, thread, stack, hasRemedy ? "" : Gap.RUNTIME_REMEDY);
+    }
+
+    UnsupportedGuestException unsupported(String what, GuestThread thread, StackTraceElement[] stack, String remedy) {
         return new UnsupportedGuestException("node " + node() + " cannot be simulated: " + what + ", in thread \""
-                + thread.getName() + "\"" + CallSites.format(stack));
+                + thread.getName() + "\"" + CallSites.format(stack) + (remedy.isEmpty() ? "" : "\n" + remedy));
     }
 
     private void execute() {
         if (!runtime.execute(this) && !hasEnded()) {
             end(new UnsupportedGuestException("node " + node()
                     + " cannot be simulated: a thread is stuck in JDK code that the scheduler does not control"
-                    + CallSites.format(runtime.stacks.stuckAt())));
+                    + CallSites.format(runtime.stacks.stuckAt()) + "\n" + Gap.RUNTIME_REMEDY));
         }
     }
 
