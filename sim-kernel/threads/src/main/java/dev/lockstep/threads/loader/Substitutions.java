@@ -95,6 +95,8 @@ final class Substitutions {
             read(SerialForms.class);
             read(SerialLambdas.class);
             read(GuestStackTraces.class);
+        } else {
+            read(LaterFields.class);
         }
         types.forEach((original, substitute) -> originals.put(substitute, original));
     }

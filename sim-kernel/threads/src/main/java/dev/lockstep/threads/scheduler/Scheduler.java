@@ -31,6 +31,9 @@ public final class Scheduler {
     /** The cost of a poll once a thread has waited for input for a whole slice. Long busy waits would dominate a run otherwise. */
     private static final int IDLE_POLL_FUEL = 10 * POLL_FUEL;
 
+    /** The further cost if such a thread yields to another, because a switch costs the host far more than a poll. */
+    private static final int IDLE_YIELD_FUEL = FUEL / 4;
+
     private static final int MAX_THREADS = 5_000;
 
     /** The limit if the latest thread is virtual, and needs no platform thread of the host. */
@@ -195,6 +198,9 @@ public final class Scheduler {
     void yieldNow() {
         poll(Poll.MEMORY);
         if (!ready.isEmpty()) {
+            if (running().spin.hasPolledForLong()) {
+                incarnation.runtime.fuel = Math.max(-1, incarnation.runtime.fuel - IDLE_YIELD_FUEL);
+            }
             giveWay();
         }
     }
