@@ -146,6 +146,9 @@ final class ThreadedNode implements NodeWrapper {
             tcp = Tcp.install(
                     incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);
+            if (program.tcp().hosts() > 0) {
+                incarnation.scheduler().useSockets();
+            }
             port.beginCallback(context);
             NodeFiles files = new NodeFiles(context.storage(), port);
             mappings = files.mappings();

@@ -145,6 +145,14 @@ class PollingTest {
     }
 
     @Test
+    void aServerWhoseOnlyThreadPollsItsOwnMemorySpins() {
+        GuestProgram server = GuestProgram.of(Consumes.class)
+                .withSpinLimit(Duration.ofMillis(10))
+                .withHosts(1);
+        assertThatThrownBy(() -> Stage.run(1, server)).hasMessageContaining("spins for more than 10 ms");
+    }
+
+    @Test
     void pollingIsALivelockInEarlierRevisions() {
         assertThatThrownBy(() -> new Stage(1, program("read"), 1, 4).run()).hasMessageContaining("spins for more than");
     }

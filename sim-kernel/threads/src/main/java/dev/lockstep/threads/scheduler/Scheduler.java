@@ -63,6 +63,7 @@ public final class Scheduler {
     private int switches;
     private int virtualThreads;
     private boolean hasEnded;
+    private boolean usesSockets;
     private boolean isOnBorrowedStack;
 
     Scheduler(Incarnation incarnation, Choices choices, Incarnation.Settings settings) {
@@ -97,6 +98,11 @@ public final class Scheduler {
      */
     public void block() {
         block(Incarnation.NEVER);
+    }
+
+    /** Declares that the process reaches other nodes through sockets, so that input needs a thread that waits for it. */
+    public void useSockets() {
+        usesSockets = true;
     }
 
     /** Makes a thread runnable if it is blocked. */
@@ -167,7 +173,7 @@ public final class Scheduler {
         GuestThread thread = running();
         if (!isOnBorrowedStack) {
             thread.spin.addSlice(SLICE_NANOS);
-            if (thread.spin.exceeds(settings.spinLimitNanos(), threads())) {
+            if (thread.spin.exceeds(settings.spinLimitNanos(), threads(), !usesSockets)) {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
                         + " ms of virtual time without waiting"
                         + (RuntimeFeature.COMPLETE_JDK.isIn(settings.revision())

@@ -37,11 +37,15 @@ final class Spin {
         polledSocket = polledMemory = sawEndOfStream = false;
     }
 
-    /** Returns whether the thread has spun for longer than the limit, with no input that it could be waiting for. */
-    boolean exceeds(long limitNanos, Collection<GuestThread> threads) {
+    /**
+     * Returns whether the thread has spun for longer than the limit, with no input that it could be waiting for.
+     *
+     * @param takesMessages whether input arrives as messages, for which no thread waits, instead of through sockets
+     */
+    boolean exceeds(long limitNanos, Collection<GuestThread> threads, boolean takesMessages) {
         if (nanos - excusedNanos > limitNanos
                 && awaitsThread
-                && (threads.stream().anyMatch(Spin::canBringInput) || isIdle(threads))) {
+                && (threads.stream().anyMatch(Spin::canBringInput) || (takesMessages && isIdle(threads)))) {
             excusedNanos = nanos;
         }
         return nanos - excusedNanos > limitNanos;
