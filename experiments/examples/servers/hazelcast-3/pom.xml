@@ -1,0 +1,27 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>org.example</groupId>
+  <artifactId>hazelcast-3-in-lockstep</artifactId>
+  <version>1.0</version>
+  <properties>
+    <lockstep.version>0.1.0-SNAPSHOT</lockstep.version>
+    <maven.compiler.source>17</maven.compiler.source>
+    <maven.compiler.target>17</maven.compiler.target>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+  <dependencies>
+    <!-- Only for compiling. The scenario selects the release that runs. -->
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast-client</artifactId>
+      <version>3.8.3</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>server</artifactId>
+      <version>${lockstep.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,20 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>org.example</groupId>
+  <artifactId>jdk-http-in-lockstep</artifactId>
+  <version>1.0</version>
+  <properties>
+    <lockstep.version>0.1.0-SNAPSHOT</lockstep.version>
+    <maven.compiler.source>17</maven.compiler.source>
+    <maven.compiler.target>17</maven.compiler.target>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>server</artifactId>
+      <version>${lockstep.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+</project>
