@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.MembershipKey;
 import java.time.Duration;
+import org.example.guests.programs.SocketCases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,7 +87,7 @@ class DatagramsTest {
         private void listen(DatagramSocket socket) {
             fork("listener", () -> {
                 while (true) {
-                    UdpCases.receive(socket);
+                    SocketCases.receive(socket);
                     say(services.id());
                 }
             });
@@ -137,7 +138,7 @@ class DatagramsTest {
             socket.setSoTimeout(1000);
             socket.send(new DatagramPacket(new byte[1], 1));
             try {
-                say(UdpCases.receive(socket));
+                say(SocketCases.receive(socket));
             } catch (IOException e) {
                 say(e.getClass().getSimpleName());
             }
@@ -203,8 +204,8 @@ class DatagramsTest {
                 socket.send(new DatagramPacket(new byte[length], length, socket.getLocalSocketAddress()));
             }
             Thread.sleep(10);
-            say(UdpCases.receive(socket).length() + " "
-                    + UdpCases.receive(socket).length());
+            say(SocketCases.receive(socket).length() + " "
+                    + SocketCases.receive(socket).length());
         }
     }
 

@@ -162,7 +162,7 @@ class DefinedClassesTest {
                         .defineClass(Generated.from(WordTemplate.class, Map.of("Generated", "Template", "?", "!"))));
             }
             Method start =
-                    new Definer().define(Generated.from(ProcessTemplate.class)).getDeclaredMethod("start");
+                    new Definer().define(Generated.from(NativeTemplate.class)).getDeclaredMethod("start");
             start.setAccessible(true);
             say(start.invoke(null));
         }
@@ -172,7 +172,7 @@ class DefinedClassesTest {
     void aDefinedClassCannotEscapeOrReplaceAClassOfTheClassPath() {
         assertThatThrownBy(() -> Stage.run(Misbehaves.class, false))
                 .isInstanceOf(UnsupportedGuestException.class)
-                .hasMessageContaining("starts a process");
+                .hasMessageContaining("calls native code");
         assertThatThrownBy(() -> Stage.run(Misbehaves.class, true))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContaining("replaces the class org.example.guests.WordTemplate");
@@ -299,10 +299,8 @@ final class SpeakerTemplate {
     }
 }
 
-final class ProcessTemplate {
-    private ProcessTemplate() {}
+final class NativeTemplate {
+    private NativeTemplate() {}
 
-    static Object start() throws Exception {
-        return new ProcessBuilder(List.of()).start();
-    }
+    static native Object start();
 }

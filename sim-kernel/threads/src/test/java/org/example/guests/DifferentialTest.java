@@ -24,11 +24,13 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.example.guests.programs.Program;
+import org.example.guests.programs.SocketCases;
 import org.example.guests.programs.VaryingObservations;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each program on a real JVM and as a guest. {@code -Dprograms=PREFIX} selects classes of programs. */
@@ -109,11 +111,14 @@ class DifferentialTest {
 
     @TestFactory
     Stream<DynamicTest> guestsAgreeWithARealJvm(@TempDir Path directory) {
-        return classesEndingIn("Programs").flatMap(programs -> {
-            List<String> command = java(List.of(), Program.class, programs.getName());
-            Properties real = resultsOf(command, directory.resolve(programs.getSimpleName()), "");
-            return Case.allIn(programs).map(program -> comparison(program, real.getProperty(program.name)));
-        });
+        // the simulated sockets are those of Linux
+        return classesEndingIn("Programs")
+                .filter(programs -> OS.LINUX.isCurrentOs() || !SocketCases.class.isAssignableFrom(programs))
+                .flatMap(programs -> {
+                    List<String> command = java(List.of(), Program.class, programs.getName());
+                    Properties real = resultsOf(command, directory.resolve(programs.getSimpleName()), "");
+                    return Case.allIn(programs).map(program -> comparison(program, real.getProperty(program.name)));
+                });
     }
 
     /** The date differs only if {@code faketime} is installed. Without it, {@code MachinePrograms} still detects the machine's clock. */

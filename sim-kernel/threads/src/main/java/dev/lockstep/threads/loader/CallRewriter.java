@@ -99,7 +99,7 @@ final class CallRewriter {
         if (substituted != null) {
             return substituted;
         }
-        if (path.readsEnumFromAnnotation(call)) {
+        if (path.readsEnumFromProxy(call)) {
             return Bytecode.list(
                     Bytecode.copy(call),
                     Bytecode.call(EnumConstants.class, "current"),
@@ -284,17 +284,23 @@ final class CallRewriter {
         };
         MethodInsnNode call =
                 new MethodInsnNode(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
-        if (target.getTag() == H_INVOKESPECIAL
-                || (replacementOf(new MethodNode(), call) == null && !MonitorRewriter.needsBridge(type, call, path))) {
+        if (target.getTag() == H_INVOKESPECIAL || !needsRewriting(call)) {
             return null;
         }
         return bridgeTo(call, CallSites.BRIDGE + type.methods.size(), captured);
     }
 
+    private boolean needsRewriting(MethodInsnNode call) {
+        return replacementOf(new MethodNode(), call) != null
+                || (path.settings().hasCompleteJdk()
+                        && !ClassNames.isCopy(type.name)
+                        && (MonitorRewriter.mayWait(call, path) || IdentityRewriter.loadsClass(call)));
+    }
+
     /** Returns a public static method that makes the call, which is not rewritten yet. Returns null if the call needs no rewriting. */
     @Nullable
     MethodNode publicBridgeTo(MethodInsnNode call) {
-        if (replacementOf(new MethodNode(), call) == null) {
+        if (!needsRewriting(call)) {
             return null;
         }
         MethodNode bridge = bridgeTo(call, CallSites.BRIDGE);
@@ -302,7 +308,7 @@ final class CallRewriter {
         return bridge;
     }
 
-    private static MethodNode bridgeTo(MethodInsnNode call, String name, Type... captured) {
+    static MethodNode bridgeTo(MethodInsnNode call, String name, Type... captured) {
         int opcode = call.getOpcode();
         boolean isConstructor = call.name.equals("<init>");
         List<Type> parameters = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));

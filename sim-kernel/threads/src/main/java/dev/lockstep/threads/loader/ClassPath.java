@@ -133,17 +133,28 @@ class ClassPath {
     }
 
     /**
-     * Returns whether a call reads an annotation element whose type is an enum with per-incarnation constants, or an
+     * Returns whether a call reads an annotation element or an attribute of an MXBean whose type is an enum with per-incarnation constants, or an
      * array of such an enum.
      */
-    boolean readsEnumFromAnnotation(MethodInsnNode call) {
+    boolean readsEnumFromProxy(MethodInsnNode call) {
         ClassNode owner = outline(call.owner);
-        if (owner == null || (owner.access & ACC_ANNOTATION) == 0) {
+        if (owner == null || !((owner.access & ACC_ANNOTATION) != 0 || isMxBean(owner))) {
             return false;
         }
         Type result = Type.getReturnType(call.desc);
         Type element = result.getSort() == Type.ARRAY ? result.getElementType() : result;
-        return element.getSort() == Type.OBJECT && hasOwnStatics(element.getInternalName());
+        return isEnumOfIncarnation(element)
+                || (!isMxBean(owner) && element.getSort() == Type.OBJECT && hasOwnStatics(element.getInternalName()));
+    }
+
+    boolean isEnumOfIncarnation(Type type) {
+        ClassNode outline = type.getSort() == Type.OBJECT ? outline(type.getInternalName()) : null;
+        return outline != null && (outline.access & ACC_ENUM) != 0 && hasOwnStatics(outline.name);
+    }
+
+    /** Returns whether this is an interface whose enum constants the JDK converts from and to their names. */
+    boolean isMxBean(ClassNode type) {
+        return type.name.endsWith("MXBean") && settings.hasCompleteJdk();
     }
 
     /** Returns whether a class or one of its superclasses must be initialized in each incarnation. */

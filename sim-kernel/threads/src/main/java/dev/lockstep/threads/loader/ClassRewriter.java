@@ -25,6 +25,7 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.SWAP;
 import static org.objectweb.asm.Opcodes.V1_5;
+import static org.objectweb.asm.Opcodes.V1_7;
 import static org.objectweb.asm.Opcodes.V1_8;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
@@ -78,7 +79,7 @@ final class ClassRewriter {
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
             type.superName = path.substitutions().subclassFor(type.superName);
         }
-        MethodNode serialFields = path.hasOwnStatics(type.name) ? SerialFields.initializerOf(type) : null;
+        MethodNode serialFields = path.hasOwnStatics(type.name) ? SerialFields.initializerOf(type, isComplete) : null;
         CallRewriter calls = new CallRewriter(type, path);
         // the loop body appends bridges for method references, which must be rewritten too
         for (int i = 0; i < type.methods.size(); i++) {
@@ -93,19 +94,27 @@ final class ClassRewriter {
         if (serialFields != null) {
             type.methods.add(serialFields);
         }
-        if ((type.access & ACC_INTERFACE) == 0
-                && type.superName.equals(ClassNames.OBJECT)
-                && !ClassPath.declares(type, "hashCode", "()I")
-                && !(isComplete && mayMirrorLayout())) {
+        if (lacksHashCode(type) && !(isComplete && mayMirrorLayout(type))) {
             addHashCode();
         }
+    }
+
+    /** Returns whether a class gets the field {@link #HASH_FIELD} and keeps it. */
+    static boolean cachesHash(ClassNode type, ClassPath path) {
+        return lacksHashCode(type) && !mayMirrorLayout(type) && !(path instanceof DefinedPath);
+    }
+
+    private static boolean lacksHashCode(ClassNode type) {
+        return (type.access & ACC_INTERFACE) == 0
+                && type.superName.equals(ClassNames.OBJECT)
+                && !ClassPath.declares(type, "hashCode", "()I");
     }
 
     /**
      * Returns whether the class may exist only to reveal the offset of the first flag in a JDK class with the same fields. An added field would
      * shift that offset, and the write through {@code Unsafe} would corrupt the heap.
      */
-    private boolean mayMirrorLayout() {
+    private static boolean mayMirrorLayout(ClassNode type) {
         return type.fields.stream().anyMatch(field -> field.desc.equals("Z") && (field.access & ACC_STATIC) == 0)
                 && type.methods.stream()
                         .allMatch(method -> method.name.equals("<init>") || (method.access & ACC_STATIC) != 0);
@@ -113,6 +122,9 @@ final class ClassRewriter {
 
     private void rewrite(MethodNode method, CallRewriter calls) {
         boolean isShort = method.instructions.size() <= RacePoints.MAX_INSTRUCTIONS;
+        if (isComplete && RacePoints.appliesTo(type)) {
+            BusyWaits.mark(method, path);
+        }
         RacePoints.insert(type, method, path);
         Map<InvokeDynamicInsnNode, Handle> serializable = Map.of();
         if (isComplete && !ClassNames.isCopy(type.name)) {
@@ -121,6 +133,7 @@ final class ClassRewriter {
             }
             new IdentityRewriter(type, method, path).rewrite();
             new LoggerRewriter(type, method, path).rewrite();
+            EnumRewriter.mapParameters(type, method, path);
             serializable = SerialLambdas.targetsIn(method);
         }
         new SchedulingRewriter(type, method).rewrite();
@@ -150,6 +163,9 @@ final class ClassRewriter {
      */
     private void raiseVersion() {
         int needed = (type.access & ACC_INTERFACE) != 0 ? V1_8 : V1_5;
+        if (isComplete && needed == V1_8 && (type.version & 0xffff) < V1_7) {
+            OldInterfaces.modernize(type, path);
+        }
         if ((type.version & 0xffff) < needed) {
             type.version = needed;
         }

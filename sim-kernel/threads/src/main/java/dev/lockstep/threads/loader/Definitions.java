@@ -111,7 +111,11 @@ final class Definitions {
         if (definition == null) {
             DefinedPath known = new DefinedPath(path, file, others, kind == Kind.HIDDEN);
             try {
-                definition = new Definition(file, known, GuestClasses.toBytes(rewrite(file, known, kind)));
+                definition = new Definition(
+                        file,
+                        known,
+                        LargeMethods.rewrite(
+                                read(file), () -> read(file), known, type -> rewrite(type, file, known, kind)));
             } catch (RuntimeException e) {
                 throw Incarnation.current()
                         .reject("the class " + file.name().replace('/', '.') + " cannot be rewritten (" + e + ")");
@@ -139,9 +143,13 @@ final class Definitions {
         return ids.get(index);
     }
 
-    private ClassNode rewrite(ClassFile file, DefinedPath known, Kind kind) {
+    private ClassNode read(ClassFile file) {
         ClassNode type = new ClassNode();
         file.accept(new ClassRemapper(type, path.substitutions().remapper(false)));
+        return type;
+    }
+
+    private static void rewrite(ClassNode type, ClassFile file, DefinedPath known, Kind kind) {
         type.methods.forEach(method -> passOwnLoader(type, method));
         // a hidden class belongs to one incarnation, so the JVM can initialize it
         renameMethod(type, "<clinit>", kind == Kind.HIDDEN ? HIDDEN_INITIALIZER : "<clinit>");
@@ -158,7 +166,6 @@ final class Definitions {
         EnumRewriter.rewriteUses(type, known);
         boolean namesVariant = file.mentioned.stream().anyMatch(SharedDefinitions::isVariant);
         type.methods.forEach(method -> link(method, known, namesVariant));
-        return type;
     }
 
     /**
@@ -171,7 +178,7 @@ final class Definitions {
                     .filter(method -> method.name.equals("hashCode") && method.desc.equals("()I"))
                     .forEach(method -> method.instructions = Bytecode.list(
                             new VarInsnNode(ALOAD, 0),
-                            Bytecode.call(IdentityHashes.class, "identityHashCode"),
+                            Bytecode.call(IdentityHashes.class, "assigned"),
                             Bytecode.op(IRETURN)));
         }
     }

@@ -68,6 +68,30 @@ final class EnumRewriter {
         }
     }
 
+    /** Maps the constants that the JDK passes to an operation of an MXBean. */
+    static void mapParameters(ClassNode type, MethodNode method, ClassPath path) {
+        if (type.interfaces.isEmpty()
+                || (method.access & ACC_STATIC) != 0
+                || type.interfaces.stream()
+                        .map(path::outline)
+                        .noneMatch(parent -> parent != null
+                                && path.isMxBean(parent)
+                                && ClassPath.declares(parent, method.name, method.desc))) {
+            return;
+        }
+        int local = 1;
+        for (Type parameter : Type.getArgumentTypes(method.desc)) {
+            if (path.isEnumOfIncarnation(parameter)) {
+                method.instructions.insert(Bytecode.list(
+                        new VarInsnNode(ALOAD, local),
+                        Bytecode.call(EnumConstants.class, "current"),
+                        new TypeInsnNode(CHECKCAST, parameter.getInternalName()),
+                        new VarInsnNode(ASTORE, local)));
+            }
+            local += parameter.getSize();
+        }
+    }
+
     /** Passes the JDK's own instance of a constant to the switches with patterns, which compare by identity. */
     private static void rewriteSwitches(ClassNode type) {
         for (MethodNode method : type.methods) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -87,31 +88,33 @@ public final class GuestClasses {
             if (name.equals(Type.getInternalName(Hooks.class))) {
                 return Resources.toByteArray(Resources.getResource(Hooks.class, "Hooks.class"));
             }
-            ClassNode type = name.endsWith(CallSites.STATICS_SUFFIX) ? generateStatics(name) : rewrite(name);
-            return type == null ? null : toBytes(type);
+            return name.endsWith(CallSites.STATICS_SUFFIX) ? generateStatics(name) : rewrite(name);
         } catch (IOException | RuntimeException e) {
             throw Incarnation.current()
                     .reject("the class " + name.replace('/', '.') + " cannot be rewritten (" + e + ")");
         }
     }
 
-    private @Nullable ClassNode generateStatics(String name) {
+    private byte @Nullable [] generateStatics(String name) {
         ClassNode owner = path.outline(name.substring(0, name.length() - CallSites.STATICS_SUFFIX.length()));
-        return owner == null ? null : StaticsGenerator.generate(owner, staticsIds.getAndIncrement(), path);
+        return owner == null ? null : toBytes(StaticsGenerator.generate(owner, staticsIds.getAndIncrement(), path));
     }
 
-    private @Nullable ClassNode rewrite(String name) {
+    private byte @Nullable [] rewrite(String name) {
         ClassNode type = absent.getIfPresent(name) == null ? path.read(name) : null;
         if (type == null) {
             absent.put(name, true);
             return null;
         }
+        return LargeMethods.rewrite(type, () -> Objects.requireNonNull(path.read(name)), path, this::rewrite);
+    }
+
+    private void rewrite(ClassNode type) {
         new ClassRewriter(type, path).rewrite();
         if (path.settings().hasCompleteJdk()) {
             LoaderRewriter.rewrite(type, path);
             EnumRewriter.rewrite(type, path);
             EnumRewriter.rewriteUses(type, path);
         }
-        return type;
     }
 }

@@ -3,16 +3,23 @@ package dev.lockstep.threads.loader;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ARETURN;
+import static org.objectweb.asm.Opcodes.CHECKCAST;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.ICONST_0;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.POP;
+import static org.objectweb.asm.Opcodes.PUTFIELD;
 
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites the places at which a library would notice a substitute, and which a static substitute cannot cover. */
@@ -57,9 +64,26 @@ final class IdentityRewriter {
             if (UNSAFE_ACCESSORS.contains(call.name) && call.desc.startsWith("(Ljava/lang/Object;J")) {
                 chooseOffset(call);
             }
-        } else if (call.desc.endsWith(")Ljava/lang/Class;") && LOADING.contains(call.name) && !isInLoader()) {
+        } else if (call.name.equals("clone")
+                && call.owner.equals(ClassNames.OBJECT)
+                && call.getOpcode() == INVOKESPECIAL) {
+            if (ClassRewriter.cachesHash(type, path)) {
+                // the clone must not keep its original's identity hash
+                code.insert(
+                        call,
+                        Bytecode.list(
+                                Bytecode.op(DUP),
+                                new TypeInsnNode(CHECKCAST, type.name),
+                                Bytecode.op(ICONST_0),
+                                new FieldInsnNode(PUTFIELD, type.name, ClassRewriter.HASH_FIELD, "I")));
+            }
+        } else if (loadsClass(call) && !isInLoader()) {
             code.insert(call, Bytecode.call(Originals.class, "inGuest"));
         }
+    }
+
+    static boolean loadsClass(MethodInsnNode call) {
+        return call.desc.endsWith(")Ljava/lang/Class;") && LOADING.contains(call.name);
     }
 
     /** The JVM requires that a loader returns the very class that it was asked for. */

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -45,6 +44,25 @@ final class MonitorRewriter {
 
     /** The methods of collections that read their argument with {@code toArray}. */
     private static final Set<String> COPYING = Set.of("<init>", "addAll", "copyOf");
+
+    private static final Set<String> ALGORITHMS = Set.of(
+            "addAll",
+            "binarySearch",
+            "copy",
+            "disjoint",
+            "fill",
+            "frequency",
+            "max",
+            "min",
+            "replaceAll",
+            "reverse",
+            "rotate",
+            "shuffle",
+            "sort",
+            "swap");
+
+    /** A collection that has a monitor takes it in this method. It stands for those that the JDK calls on the guest's behalf. */
+    private static final String SIZE = "size()I";
 
     private static final ClassValue<Kind> KINDS = new ClassValue<>() {
         @Override
@@ -95,16 +113,29 @@ final class MonitorRewriter {
                                     new LdcInsnNode("toArray()[Ljava/lang/Object;"),
                                     Bytecode.copy(BEFORE_CALL)));
                 }
-                if (mayLock(call, path)) {
+                if (isAlgorithm(call)) {
+                    Type[] arguments = Type.getArgumentTypes(call.desc);
+                    InsnList before = new InsnList();
+                    List<VarInsnNode> loads =
+                            Bytecode.spill(method, before, Arrays.copyOfRange(arguments, 1, arguments.length));
+                    before.add(Bytecode.list(Bytecode.op(DUP), new LdcInsnNode(SIZE), Bytecode.copy(BEFORE_CALL)));
+                    loads.forEach(before::add);
+                    code.insertBefore(call, before);
+                } else if (mayLock(call, path)) {
                     code.insertBefore(call, passReceiver(method, call));
                 }
             }
         }
     }
 
-    /** Returns whether a method reference in a class must be replaced with a call, so that it waits for a monitor. */
-    static boolean needsBridge(ClassNode type, MethodInsnNode call, ClassPath path) {
-        return path.settings().hasCompleteJdk() && !ClassNames.isCopy(type.name) && mayLock(call, path);
+    /** Returns whether a call may have to wait for a monitor. */
+    static boolean mayWait(MethodInsnNode call, ClassPath path) {
+        return isAlgorithm(call) || mayLock(call, path);
+    }
+
+    /** Returns whether this is a method of {@code Collections} that reads or changes its first argument. */
+    private static boolean isAlgorithm(MethodInsnNode call) {
+        return call.owner.equals("java/util/Collections") && ALGORITHMS.contains(call.name);
     }
 
     private static boolean mayLock(MethodInsnNode call, ClassPath path) {
@@ -120,7 +151,11 @@ final class MonitorRewriter {
             return false;
         }
         return (kind == Kind.DEPENDS_ON_RECEIVER && call.getOpcode() != INVOKESPECIAL)
-                || LockingMethods.monitorOf(declarer, call.name + call.desc).isPresent();
+                || LockingMethods.monitorOf(declarer, lockingMethodOf(call)).isPresent();
+    }
+
+    private static String lockingMethodOf(MethodInsnNode call) {
+        return call.desc.equals("()Ljava/util/stream/Stream;") ? SIZE : call.name + call.desc;
     }
 
     private static MethodInsnNode hookFor(MethodInsnNode call) {
@@ -149,7 +184,7 @@ final class MonitorRewriter {
                 code.add(Bytecode.op(DUP));
             }
         }
-        code.add(new LdcInsnNode(call.name + call.desc));
+        code.add(new LdcInsnNode(lockingMethodOf(call)));
         code.add(Bytecode.copy(hookFor(call)));
         spilled.forEach(code::add);
         return code;

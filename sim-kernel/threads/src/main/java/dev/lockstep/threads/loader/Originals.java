@@ -3,6 +3,8 @@ package dev.lockstep.threads.loader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
 
 /**
@@ -25,7 +27,28 @@ public final class Originals {
         }
     };
 
+    private static final Pattern SUBSTITUTE =
+            Pattern.compile("(?<![\\w.$])(simulated\\.(?=java|sun|jdk|com\\.sun)|dev\\.lockstep\\.threads\\.[\\w.$]+)");
+
     private Originals() {}
+
+    /** Replaces the names of substitutes in a text that the JDK has built. */
+    public static String withJdkNames(String text) {
+        return SUBSTITUTE.matcher(text).replaceAll(name -> Matcher.quoteReplacement(jdkNameOf(name.group())));
+    }
+
+    /** Takes the prefix of a copy, or the name of a class that the name of a member may follow. */
+    private static String jdkNameOf(String name) {
+        if (name.equals(CallSites.COPY_PREFIX)) {
+            return "";
+        }
+        Class<?> type = Class.forName(Originals.class.getModule(), name);
+        int member = name.lastIndexOf('.');
+        if (type == null) {
+            return member < 0 ? name : jdkNameOf(name.substring(0, member)) + name.substring(member);
+        }
+        return namesakeOf(type).getName();
+    }
 
     /** Returns the class that guests see in place of the given one. */
     public static Class<?> visible(Class<?> type) {

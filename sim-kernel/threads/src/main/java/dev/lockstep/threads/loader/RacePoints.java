@@ -69,7 +69,7 @@ final class RacePoints {
 
     private void insert() {
         for (AbstractInsnNode instruction : code.toArray()) {
-            if (instruction instanceof FieldInsnNode access && isVolatile(access.owner, access.name)) {
+            if (instruction instanceof FieldInsnNode access && isVolatile(path, access.owner, access.name)) {
                 surround(access, access.getOpcode() == PUTFIELD || access.getOpcode() == PUTSTATIC);
             } else if (instruction instanceof MethodInsnNode call && !call.name.equals("<init>")) {
                 String owner = jdkOwnerOf(call.owner, call);
@@ -136,7 +136,7 @@ final class RacePoints {
         return ClassPath.declares(type, call.name, call.desc) ? null : jdkOwnerOf(type.superName, call);
     }
 
-    private boolean isVolatile(String owner, String name) {
+    static boolean isVolatile(ClassPath path, String owner, String name) {
         ClassNode type = path.outline(owner);
         if (type == null) {
             return false;
@@ -146,7 +146,7 @@ final class RacePoints {
                 return (field.access & ACC_VOLATILE) != 0;
             }
         }
-        return isVolatile(type.superName, name);
+        return isVolatile(path, type.superName, name);
     }
 
     private static MethodInsnNode point() {

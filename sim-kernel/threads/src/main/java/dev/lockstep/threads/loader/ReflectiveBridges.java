@@ -183,6 +183,8 @@ public final class ReflectiveBridges {
         if (bridge == null) {
             return Optional.empty();
         }
+        MonitorRewriter.rewrite(bridge, GuestLoader.currentPath());
+        new IdentityRewriter(type, bridge, GuestLoader.currentPath()).rewrite();
         rewriter.rewrite(bridge);
         type.methods.add(bridge);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);

@@ -3,8 +3,16 @@ package dev.lockstep.threads.loader;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.scheduler.GuestRuntime;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.JdkCopies;
 import dev.lockstep.threads.substitution.Replaces;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +90,66 @@ public final class ReflectiveNames {
         return Originals.namesakeOf(type).toString();
     }
 
+    /** The loader of a substitute such as that of {@code Thread} would load classes without rewriting them. */
+    @Replaces(value = Class.class, since = COMPLETE_JDK)
+    public static @Nullable ClassLoader getClassLoader(Class<?> type) {
+        Class<?> original = Originals.namesakeOf(type);
+        // the copies of the JDK's libraries find their classes and providers through their own loader
+        return (original != type && JdkCopies.contain(original.getName().replace('.', '/')) ? type : original)
+                .getClassLoader();
+    }
+
+    @Replaces(value = Executable.class, since = COMPLETE_JDK)
+    public static String toGenericString(Executable member) {
+        return Originals.withJdkNames(member.toGenericString());
+    }
+
+    @Replaces(value = Field.class, since = COMPLETE_JDK)
+    public static String toGenericString(Field field) {
+        return Originals.withJdkNames(field.toGenericString());
+    }
+
+    @Replaces(value = Class.class, since = COMPLETE_JDK)
+    public static @Nullable Class<?> getDeclaringClass(Class<?> type) {
+        return inGuest(type.getDeclaringClass());
+    }
+
+    @Replaces(value = Class.class, since = COMPLETE_JDK)
+    public static @Nullable Class<?> getEnclosingClass(Class<?> type) {
+        return inGuest(type.getEnclosingClass());
+    }
+
+    private static @Nullable Class<?> inGuest(@Nullable Class<?> type) {
+        return type == null || !GuestRuntime.isGuestThread() ? type : Originals.visible(Originals.inGuest(type));
+    }
+
+    @Replaces(value = MethodType.class, since = COMPLETE_JDK)
+    public static MethodType fromMethodDescriptorString(String descriptor, @Nullable ClassLoader loader) {
+        MethodType type = MethodType.fromMethodDescriptorString(
+                descriptor, loader == null ? Incarnation.current().loader() : loader);
+        return MethodType.methodType(
+                Originals.inGuest(type.returnType()),
+                type.parameterList().stream().<Class<?>>map(Originals::inGuest).toList());
+    }
+
+    /** The exception keeps its message, by which a gap is recognized. */
+    @Replaces(value = Throwable.class, since = COMPLETE_JDK, delegates = true)
+    public static @Nullable String getMessage(Throwable thrown) {
+        String message = thrown.getMessage();
+        return message != null && namesClasses(thrown.getClass()) ? Originals.withJdkNames(message) : message;
+    }
+
+    /** Returns whether the JDK names classes in the text of an object of this class. */
+    public static boolean namesClasses(Class<?> type) {
+        return type.getModule() == JAVA_BASE
+                && (Member.class.isAssignableFrom(type)
+                        || (Type.class.isAssignableFrom(type) && type != Class.class)
+                        || type == Parameter.class
+                        || type == ClassCastException.class
+                        || type == NullPointerException.class
+                        || ReflectiveOperationException.class.isAssignableFrom(type));
+    }
+
     /** Implements {@link Object#toString} for the copies of JDK classes. */
     public static String describe(Object object) {
         return getName(object.getClass()) + "@" + Integer.toHexString(IdentityHashes.hashCode(object));
@@ -93,7 +161,9 @@ public final class ReflectiveNames {
 
         @Replaces(value = Type.class, since = COMPLETE_JDK, delegates = true)
         public static String getTypeName(Type type) {
-            return type instanceof Class<?> raw ? ReflectiveNames.getTypeName(raw) : type.getTypeName();
+            return type instanceof Class<?> raw
+                    ? ReflectiveNames.getTypeName(raw)
+                    : Originals.withJdkNames(type.getTypeName());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import com.google.common.base.Throwables;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
@@ -41,10 +42,29 @@ public final class ReflectiveStatics {
                 substitute,
                 initializes,
                 substitute.equals(name) ? loader : Incarnation.current().loader());
-        if (initializes && DefinedClasses.needsInitialization(type)) {
-            var unused = staticsOf(type);
+        if (initializes) {
+            initialize(type);
         }
         return type;
+    }
+
+    @Replaces(value = MethodHandles.Lookup.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static Class<?> ensureInitialized(MethodHandles.Lookup lookup, Class<?> type) throws IllegalAccessException {
+        initialize(lookup.ensureInitialized(type));
+        return type;
+    }
+
+    @ReplacesInternal(
+            value = {UNSAFE, INTERNAL_UNSAFE},
+            since = RuntimeFeature.COMPLETE_JDK)
+    public static void ensureClassInitialized(Object unsafe, Class<?> type) throws IllegalAccessException {
+        var unused = ensureInitialized(Privileged.LOOKUP, type);
+    }
+
+    static void initialize(Class<?> type) {
+        if (DefinedClasses.needsInitialization(type)) {
+            var unused = staticsOf(type);
+        }
     }
 
     /** Bypasses the JDK's cache, which would hold the constants of the first incarnation to call it. */
@@ -119,9 +139,32 @@ public final class ReflectiveStatics {
             throws Throwable {
         Field field =
                 lookup.revealDirect(lookup.findStaticGetter(owner, name, type)).reflectAs(Field.class, lookup);
-        if (!isMoved(field)) {
-            return lookup.findStaticVarHandle(owner, name, type);
-        }
+        return isMoved(field) ? movedVarHandle(lookup, field) : lookup.findStaticVarHandle(owner, name, type);
+    }
+
+    @Replaces(value = MethodHandles.Lookup.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static MethodHandle unreflectGetter(MethodHandles.Lookup lookup, Field field) throws IllegalAccessException {
+        MethodHandle original = lookup.unreflectGetter(field);
+        return isMoved(field)
+                ? Privileged.LOOKUP.unreflectGetter(fieldFor(field)).bindTo(staticsOf(field.getDeclaringClass()))
+                : original;
+    }
+
+    @Replaces(value = MethodHandles.Lookup.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static MethodHandle unreflectSetter(MethodHandles.Lookup lookup, Field field) throws IllegalAccessException {
+        MethodHandle original = lookup.unreflectSetter(field);
+        return isMoved(field)
+                ? Privileged.LOOKUP.unreflectSetter(fieldFor(field)).bindTo(staticsOf(field.getDeclaringClass()))
+                : original;
+    }
+
+    @Replaces(value = MethodHandles.Lookup.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static VarHandle unreflectVarHandle(MethodHandles.Lookup lookup, Field field) throws Throwable {
+        VarHandle original = lookup.unreflectVarHandle(field);
+        return isMoved(field) ? movedVarHandle(Privileged.LOOKUP, field) : original;
+    }
+
+    private static VarHandle movedVarHandle(MethodHandles.Lookup lookup, Field field) throws Throwable {
         // MethodHandles.insertCoordinates is public only since JDK 22
         MethodHandle insertCoordinates = JdkInternals.privilegedLookup()
                 .findStatic(

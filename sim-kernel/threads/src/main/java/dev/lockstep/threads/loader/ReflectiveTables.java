@@ -88,6 +88,7 @@ public final class ReflectiveTables {
 
     @ReplacesInternal(value = "sun/misc/Unsafe", since = COMPLETE_JDK)
     public static Object allocateInstance(Object unsafe, Class<?> type) throws Throwable {
+        ReflectiveStatics.initialize(type);
         return Privileged.allocate(Originals.copyOfHashTable(type));
     }
 

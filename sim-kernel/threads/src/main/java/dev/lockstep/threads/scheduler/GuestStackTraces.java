@@ -2,6 +2,7 @@ package dev.lockstep.threads.scheduler;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.jdk.Texts;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -68,7 +69,7 @@ public final class GuestStackTraces {
         }
     }
 
-    private static StackTraceElement[] visible(StackTraceElement[] stack) {
+    static StackTraceElement[] visible(StackTraceElement[] stack) {
         List<StackTraceElement> frames = new ArrayList<>();
         boolean isInThreadRun = false;
         for (StackTraceElement frame : stack) {
@@ -91,6 +92,9 @@ public final class GuestStackTraces {
     }
 
     private static StackTraceElement renamed(StackTraceElement frame) {
+        if (frame.getClassName().contains("$Proxy") && frame.getFileName() == null) {
+            return new StackTraceElement(Texts.withoutNumbers(frame.getClassName()), frame.getMethodName(), null, -1);
+        }
         String type = CallSites.originalClass(frame.getClassName());
         String method = CallSites.originalMethod(frame.getMethodName());
         boolean isCopy = !type.equals(frame.getClassName());

@@ -102,7 +102,7 @@ public class GuestThread implements Runnable {
     int threadLocalRandomSecondarySeed;
 
     private final @Nullable Runnable task;
-    private final GuestThreadGroup group;
+    final GuestThreadGroup group;
     private String name;
     private int priority = NORM_PRIORITY;
     private boolean isDaemon;
@@ -263,6 +263,9 @@ public class GuestThread implements Runnable {
     }
 
     public static boolean holdsLock(Object monitor) {
+        if (currentThread().isComplete()) {
+            Objects.requireNonNull(monitor);
+        }
         return Incarnation.current().scheduler.monitors().isHeld(monitor);
     }
 
@@ -355,10 +358,11 @@ public class GuestThread implements Runnable {
         return deadline == Incarnation.NEVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
     }
 
-    /** Returns an empty array unless this is the calling thread. */
     public StackTraceElement[] getStackTrace() {
         if (id != incarnation.scheduler.running().id) {
-            return new StackTraceElement[0];
+            return isComplete()
+                    ? GuestStackTraces.visible(incarnation.scheduler.stackOf(this))
+                    : new StackTraceElement[0];
         }
         List<StackTraceElement> frames = new ArrayList<>(List.of(CallSites.ofGuest(new Throwable().getStackTrace())));
         frames.add(0, new StackTraceElement(Thread.class.getName(), "getStackTrace", "Thread.java", -1));
@@ -412,8 +416,8 @@ public class GuestThread implements Runnable {
         }
     }
 
-    public final GuestThreadGroup getThreadGroup() {
-        return group;
+    public final @Nullable GuestThreadGroup getThreadGroup() {
+        return hasTerminated && isComplete() ? null : group;
     }
 
     public @Nullable ClassLoader getContextClassLoader() {
@@ -452,7 +456,7 @@ public class GuestThread implements Runnable {
             return "VirtualThread[#" + id + (name.isEmpty() ? "" : "," + name) + "]/"
                     + getState().name().toLowerCase(Locale.ROOT);
         }
-        return "Thread[" + name + "," + priority + "," + group.getName() + "]";
+        return "Thread[" + name + "," + priority + "," + (getThreadGroup() == null ? "" : group.getName()) + "]";
     }
 
     /** Validates the timeout of {@code sleep}, {@code join} or {@code wait}, and converts it to nanoseconds. */

@@ -18,7 +18,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
     private boolean isDaemon;
 
     public GuestThreadGroup(String name) {
-        this(GuestThread.currentThread().getThreadGroup(), name);
+        this(GuestThread.currentThread().group, name);
     }
 
     public GuestThreadGroup(@Nullable GuestThreadGroup parent, String name) {
@@ -113,7 +113,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
     private List<GuestThread> threads(boolean recurses) {
         return Incarnation.current().scheduler.threads().stream()
                 .filter(thread -> !thread.isVirtual)
-                .filter(thread -> recurses ? parentOf(thread.getThreadGroup()) : thread.getThreadGroup() == this)
+                .filter(thread -> recurses ? parentOf(thread.group) : thread.group == this)
                 .toList();
     }
 

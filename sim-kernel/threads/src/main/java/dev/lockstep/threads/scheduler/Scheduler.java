@@ -55,6 +55,7 @@ public final class Scheduler {
 
     private @Nullable GuestThread running;
     private @Nullable GuestThread inspected;
+    private @Nullable GuestThread inspector;
     private long nowNanos;
     private long threadIds;
     private int switches;
@@ -283,6 +284,9 @@ public final class Scheduler {
         if (inspected != null) {
             running = inspected;
             inspected = null;
+        } else if (inspector != null) {
+            running = inspector;
+            inspector = null;
         } else if (hasEnded) {
             running = nextToUnwind();
         } else if (ready.isEmpty()) {
@@ -355,6 +359,17 @@ public final class Scheduler {
     void inspect(GuestThread thread) {
         thread.isInspected = true;
         inspected = thread;
+    }
+
+    /** Returns the stack of another thread. The running thread continues directly afterwards, so the schedule is not affected. */
+    StackTraceElement[] stackOf(GuestThread thread) {
+        if (thread.stack == null || hasEnded || isOnBorrowedStack || ClassLoading.isInProgress()) {
+            return new StackTraceElement[0];
+        }
+        inspect(thread);
+        inspector = running();
+        incarnation.runtime.stacks.suspend(this, running());
+        return thread.lastStack;
     }
 
     void end() {

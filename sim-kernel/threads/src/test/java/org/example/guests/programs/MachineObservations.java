@@ -2,6 +2,7 @@ package org.example.guests.programs;
 
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
+import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.text.SimpleDateFormat;
 import java.time.LocalTime;
@@ -9,12 +10,14 @@ import java.time.MonthDay;
 import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
 import java.util.Properties;
 import java.util.TimeZone;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.stream.IntStream;
@@ -25,6 +28,24 @@ import java.util.zip.ZipOutputStream;
 @SuppressWarnings({"JavaUtilDate", "deprecation", "JavaTimeDefaultTimeZone"})
 public final class MachineObservations {
     private MachineObservations() {}
+
+    public static Object generatedClassesInMessagesAndStacks() {
+        Runnable lambda = () -> {};
+        Object proxy = Proxy.newProxyInstance(
+                MachineObservations.class.getClassLoader(),
+                new Class<?>[] {Supplier.class},
+                (self, method, arguments) -> Arrays.toString(new Throwable().getStackTrace()));
+        List<Object> texts = new ArrayList<>(
+                List.of(((Supplier<?>) proxy).get(), proxy.getClass().getCanonicalName()));
+        for (Object generated : List.of(lambda, proxy)) {
+            try {
+                texts.add((String) generated);
+            } catch (ClassCastException e) {
+                texts.add(e.getMessage());
+            }
+        }
+        return texts;
+    }
 
     public static Object times() {
         ZoneId zone = ZoneId.of("Asia/Tokyo");

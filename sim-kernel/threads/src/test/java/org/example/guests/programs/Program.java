@@ -35,9 +35,13 @@ public final class Program {
     }
 
     /** Returns the result of a program as text. */
-    public static String run(String className, String name) throws ReflectiveOperationException {
+    public static String run(String className, String name) throws Exception {
+        Class<?> programs = Class.forName(className);
         try {
-            return String.valueOf(Class.forName(className).getMethod(name).invoke(null));
+            return String.valueOf(
+                    SocketCases.class.isAssignableFrom(programs)
+                            ? SocketCases.run(programs, name)
+                            : programs.getMethod(name).invoke(null));
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(name + " failed", e.getCause());
         }

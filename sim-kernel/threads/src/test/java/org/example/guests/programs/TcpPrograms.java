@@ -1,4 +1,4 @@
-package org.example.guests;
+package org.example.guests.programs;
 
 import static java.nio.channels.SelectionKey.OP_ACCEPT;
 import static java.nio.channels.SelectionKey.OP_CONNECT;
@@ -31,7 +31,7 @@ import javax.net.SocketFactory;
 import jdk.net.ExtendedSocketOptions;
 
 /** The cases for stream sockets, their channels and selectors. */
-final class TcpCases extends SocketCases {
+public final class TcpPrograms extends SocketCases {
     private record Sockets(Socket client, Socket server) {}
 
     private record Channels(SocketChannel client, SocketChannel server) {}

@@ -1,4 +1,4 @@
-package org.example.guests;
+package org.example.guests.programs;
 
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 
 /** The cases for datagram sockets and their channels. */
-final class UdpCases extends SocketCases {
+public final class UdpPrograms extends SocketCases {
     public void aDatagramIsTruncatedToTheCapacityOfItsPacket() throws Exception {
         DatagramSocket sender = datagramSocket();
         DatagramSocket receiver = datagramSocket();
@@ -139,11 +139,5 @@ final class UdpCases extends SocketCases {
 
     private static DatagramPacket packetFor(DatagramSocket receiver, String text) {
         return new DatagramPacket(text.getBytes(UTF_8), text.length(), receiver.getLocalSocketAddress());
-    }
-
-    static String receive(DatagramSocket socket) throws IOException {
-        DatagramPacket packet = new DatagramPacket(new byte[70_000], 70_000);
-        socket.receive(packet);
-        return new String(packet.getData(), 0, packet.getLength(), UTF_8);
     }
 }

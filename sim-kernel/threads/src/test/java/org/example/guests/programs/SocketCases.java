@@ -1,5 +1,10 @@
-package org.example.guests;
+package org.example.guests.programs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -12,7 +17,7 @@ import java.util.concurrent.FutureTask;
  * Socket programs that run both on the real loopback interface and in a guest. Each public method of a subclass is a
  * case, and connects only to ports that it has bound itself.
  */
-abstract class SocketCases {
+public abstract class SocketCases {
     static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     static final InetSocketAddress FREE_PORT = new InetSocketAddress(LOOPBACK, 0);
 
@@ -20,11 +25,9 @@ abstract class SocketCases {
     private final List<AutoCloseable> resources = new ArrayList<>();
 
     /** Runs a case, and returns what it observed. */
-    static List<String> run(String className, String name) throws Exception {
-        SocketCases cases = Class.forName(className)
-                .asSubclass(SocketCases.class)
-                .getDeclaredConstructor()
-                .newInstance();
+    static List<String> run(Class<?> type, String name) throws Exception {
+        SocketCases cases =
+                type.asSubclass(SocketCases.class).getDeclaredConstructor().newInstance();
         try {
             cases.getClass().getMethod(name).invoke(cases);
             return cases.seen;
@@ -33,6 +36,16 @@ abstract class SocketCases {
                 resource.close();
             }
         }
+    }
+
+    interface Body {
+        void run() throws Exception;
+    }
+
+    public static String receive(DatagramSocket socket) throws IOException {
+        DatagramPacket packet = new DatagramPacket(new byte[70_000], 70_000);
+        socket.receive(packet);
+        return new String(packet.getData(), 0, packet.getLength(), UTF_8);
     }
 
     <T extends AutoCloseable> T open(T resource) {
@@ -50,7 +63,7 @@ abstract class SocketCases {
         return task;
     }
 
-    void attempt(Script.Body body) {
+    void attempt(Body body) {
         see(() -> {
             body.run();
             return "done";
