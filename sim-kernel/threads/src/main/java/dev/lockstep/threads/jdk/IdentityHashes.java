@@ -3,6 +3,7 @@ package dev.lockstep.threads.jdk;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.random.Mix;
+import dev.lockstep.threads.loader.JdkMonitors;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.reflect.Proxy;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Vector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,11 @@ public final class IdentityHashes {
         if (HASHINGS.get(object.getClass()).kind == Kind.ADDED && isComplete()) {
             return object.hashCode();
         }
+        return assigned(object);
+    }
+
+    /** Returns the identity hash of an object that has no field for it. */
+    public static int assigned(Object object) {
         return ofIncarnation().assigned.computeIfAbsent(object, IdentityHashes::next);
     }
 
@@ -128,7 +135,10 @@ public final class IdentityHashes {
             case OWN, ADDED -> object.hashCode();
             case COMPOSITE -> isComplete() ? CompositeHashes.of(object, hashing.declarer) : object.hashCode();
             case IDENTITY -> identityHashCode(object);
-            case LIST -> hash(((List<?>) object).toArray());
+            case LIST ->
+                object instanceof Vector<?> vector && isComplete()
+                        ? JdkMonitors.holding(vector, () -> hash(vector.toArray()))
+                        : hash(((List<?>) object).toArray());
             case SET -> sum((Set<?>) object);
             case MAP -> sum(((Map<?, ?>) object).entrySet());
             case ENTRY -> orZero(((Map.Entry<?, ?>) object).getKey()) ^ orZero(((Map.Entry<?, ?>) object).getValue());

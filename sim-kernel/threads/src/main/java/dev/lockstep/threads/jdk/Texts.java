@@ -1,11 +1,13 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.loader.JdkMonitors;
+import dev.lockstep.threads.loader.Originals;
+import dev.lockstep.threads.loader.ReflectiveNames;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.substitution.Replaces;
 import java.io.ByteArrayOutputStream;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Proxy;
 import java.time.temporal.TemporalAccessor;
@@ -15,11 +17,15 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.EventObject;
 import java.util.Formattable;
+import java.util.Hashtable;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.Vector;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
@@ -36,10 +42,22 @@ public final class Texts {
     private static final ClassValue<Function<Object, String>> CONVERSIONS = new ClassValue<>() {
         @Override
         protected Function<Object, String> computeValue(Class<?> type) {
-            return conversionOf(
-                    Implementation.of(type, "toString", String.class).declarer());
+            // a guest's exception may call super.toString
+            if (ReflectiveNames.namesClasses(type) && !Throwable.class.isAssignableFrom(type)) {
+                return object -> withoutNumbers(Originals.withJdkNames(object.toString()));
+            }
+            Class<?> declarer =
+                    Implementation.of(type, "toString", String.class).declarer();
+            Function<Object, String> conversion = conversionOf(declarer);
+            return SYNCHRONIZED.contains(declarer)
+                    ? object -> JdkMonitors.holding(object, () -> conversion.apply(object))
+                    : conversion;
         }
     };
+
+    /** The classes whose {@code toString} takes the object's monitor. */
+    private static final Set<Class<?>> SYNCHRONIZED =
+            Set.of(Vector.class, Hashtable.class, Properties.class, StringBuffer.class, ByteArrayOutputStream.class);
 
     /** The field to whose value each of these wrappers delegates. */
     private static final Map<String, String> WRAPPED = Map.of(
@@ -56,7 +74,15 @@ public final class Texts {
     private static final Pattern NUMBERS_IN_NAME =
             Pattern.compile("(?<=\\$\\$Lambda)\\$\\d+|(?<=/0x)\\p{XDigit}+|(?<=jdk\\.proxy|\\$Proxy)\\d+");
 
+    private static final Pattern NUMBERS_IN_TEXT = Pattern.compile(
+            "(?<=\\$\\$Lambda)(\\$\\d+)?/0x\\p{XDigit}+|(?<=jdk\\.proxy|\\$Proxy)\\d+|\\$\\$Variant\\d+");
+
     private Texts() {}
+
+    /** Removes the numbers from the names of generated classes, which depend on what the JVM has run before. */
+    public static String withoutNumbers(String text) {
+        return NUMBERS_IN_TEXT.matcher(text).replaceAll("");
+    }
 
     /** Returns whether the caller is a guest whose revision has these conversions. */
     static boolean areReplaced() {
@@ -131,7 +157,7 @@ public final class Texts {
         return NUMBERS_IN_NAME.matcher(name).replaceAll(match -> match.group().startsWith("$") ? "" : number);
     }
 
-    /** Removes the real identity hashes with which the JVM names class loaders and their modules in an exception's message. */
+    /** Removes the real identity hashes and numbers with which the JVM names loaders, modules and classes in an exception's message. */
     public static void removeHashes(Throwable thrown) {
         boolean isOfJvm = thrown instanceof ClassCastException
                 || thrown instanceof InaccessibleObjectException
@@ -139,11 +165,11 @@ public final class Texts {
                 || thrown instanceof LinkageError;
         if (isOfJvm && thrown.getClass().getClassLoader() == null && areReplaced()) {
             String message = thrown.getMessage();
-            if (message != null && message.contains(" @")) {
+            if (message != null && (message.contains(" @") || message.contains("$"))) {
                 JdkFields.set(
                         thrown,
                         "detailMessage",
-                        HASH_IN_MESSAGE.matcher(message).replaceAll("$1"));
+                        withoutNumbers(HASH_IN_MESSAGE.matcher(message).replaceAll("$1")));
             }
         }
     }
@@ -151,6 +177,9 @@ public final class Texts {
     private static Function<Object, String> conversionOf(Class<?> declarer) {
         if (declarer == Object.class) {
             return object -> nameOf(object.getClass()) + "@" + Integer.toHexString(IdentityHashes.hashCode(object));
+        }
+        if (Proxy.isProxyClass(declarer) && Annotation.class.isAssignableFrom(declarer)) {
+            return annotation -> Originals.withJdkNames(annotation.toString());
         }
         if (declarer.getClassLoader() != null) {
             return OWN;
@@ -189,7 +218,7 @@ public final class Texts {
             return bytes -> ((ByteArrayOutputStream) bytes).toString(SystemProperties.defaultCharset());
         } else if (declarer == Module.class) {
             return module -> ((Module) module).isNamed()
-                    ? module.toString()
+                    ? withoutNumbers(module.toString())
                     : "unnamed module @" + Integer.toHexString(IdentityHashes.identityHashCode(module));
         } else if (declarer == Date.class) {
             return date -> Clocks.toString(new Date(((Date) date).getTime()));
@@ -198,10 +227,7 @@ public final class Texts {
     }
 
     private static String nameOf(Class<?> type) {
-        Replaces replaces =
-                type.getName().startsWith("dev.lockstep.") ? type.getDeclaredAnnotation(Replaces.class) : null;
-        String name = String.valueOf(stableName(type, (replaces == null ? type : replaces.value()).getName()));
-        return name.startsWith(CallSites.COPY_PREFIX) ? name.substring(CallSites.COPY_PREFIX.length()) : name;
+        return String.valueOf(stableName(type, Originals.namesakeOf(type).getName()));
     }
 
     @SuppressWarnings("ReferenceEquality") // as in the JDK

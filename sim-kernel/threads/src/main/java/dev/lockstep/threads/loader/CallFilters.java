@@ -81,7 +81,8 @@ final class CallFilters {
                 call.owner.equals(ARRAYS) ? converting(OBJECTS, Texts.class, "deepArguments") : null;
             case "toIdentityString" ->
                 call.owner.equals(OBJECTS_CLASS) ? Bytecode.list(Bytecode.call(Texts.class, "identity")) : null;
-            case "getName", "getSimpleName", "getTypeName" -> call.owner.equals(CLASS) ? className() : null;
+            case "getName", "getSimpleName", "getTypeName", "getCanonicalName", "getPackageName", "toGenericString" ->
+                call.owner.equals(CLASS) ? className() : null;
             case "now", "dateNow" -> now();
             case "getInstance", "getDateInstance", "getTimeInstance", "getDateTimeInstance" ->
                 call.desc.endsWith(")Ljava/text/DateFormat;") && isJdks()

@@ -47,7 +47,7 @@ public final class AccessControl {
 
     @Replaces(value = SecurityManager.class, since = COMPLETE_JDK)
     public static GuestThreadGroup getThreadGroup(SecurityManager manager) {
-        return GuestThread.currentThread().getThreadGroup();
+        return Objects.requireNonNull(GuestThread.currentThread().getThreadGroup());
     }
 
     @Replaces(value = AccessController.class, since = COMPLETE_JDK)
