@@ -15,7 +15,10 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.Vector;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -262,5 +265,29 @@ public final class IdiomPrograms {
         }
         thread.join();
         return isBlocked;
+    }
+
+    public static Object immutableCollectionsRejectNullQueries() {
+        Set<String> set = Set.of("a", "b", "c");
+        Map<String, Integer> map = Map.copyOf(Map.of("a", 1, "b", 2));
+        List<Callable<Object>> queries = List.of(
+                () -> set.contains(null),
+                () -> set.contains("a"),
+                () -> set.equals(new HashSet<>(Arrays.asList("a", "b", null))),
+                () -> map.get(null),
+                () -> map.get("b"),
+                () -> map.getOrDefault(null, 0),
+                () -> map.containsKey(null),
+                () -> map.containsValue(null),
+                () -> map.keySet().contains(null));
+        List<Object> seen = new ArrayList<>();
+        for (Callable<Object> query : queries) {
+            try {
+                seen.add(query.call());
+            } catch (Exception e) {
+                seen.add(e.getClass().getSimpleName());
+            }
+        }
+        return seen;
     }
 }

@@ -52,7 +52,9 @@ public final class GuestCollections {
 
     @Replaces(Set.class)
     public static <E> Set<E> copyOf(Collection<? extends E> elements) {
-        return Collections.unmodifiableSet(new LinkedHashSet<>(inIterationOrder(elements)));
+        List<E> ordered = inIterationOrder(elements);
+        return Collections.unmodifiableSet(
+                rejectsNullQueries() ? new NullHostile.Elements<>(ordered) : new LinkedHashSet<>(ordered));
     }
 
     /** Replaces the overloads of {@code Map.of}. */
@@ -64,7 +66,7 @@ public final class GuestCollections {
 
     @Replaces(Map.class)
     public static <K, V> Map<K, V> ofEntries(Map.Entry<? extends K, ? extends V>[] entries) {
-        Map<K, V> map = new LinkedHashMap<>();
+        Map<K, V> map = rejectsNullQueries() ? new NullHostile.Entries<>() : new LinkedHashMap<>();
         for (Map.Entry<? extends K, ? extends V> entry : inIterationOrder(Arrays.asList(entries))) {
             if (map.put(Objects.requireNonNull(entry.getKey()), Objects.requireNonNull(entry.getValue())) != null) {
                 throw new IllegalArgumentException("duplicate key: " + entry.getKey());
@@ -195,6 +197,10 @@ public final class GuestCollections {
             Collections.swap(ordered, i, Math.floorMod(Mix.mix(salt, i), i + 1));
         }
         return ordered;
+    }
+
+    private static boolean rejectsNullQueries() {
+        return RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision());
     }
 
     /** Instantiates the guests' copy of a JDK synchronized wrapper. */
