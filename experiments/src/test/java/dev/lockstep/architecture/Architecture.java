@@ -245,6 +245,8 @@ final class Architecture {
                 .areNotEnums()
                 .and()
                 .doNotHaveModifier(JavaModifier.ABSTRACT)
+                .and(DescribedPredicate.describe(
+                        "are not sealed", (JavaClass type) -> !type.reflect().isSealed()))
                 .and()
                 // libraries extend the JDK classes that these replace
                 .areNotAnnotatedWith(Replaces.class)

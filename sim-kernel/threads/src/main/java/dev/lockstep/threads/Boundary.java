@@ -2,7 +2,7 @@ package dev.lockstep.threads;
 
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.threads.loader.GuestLoader;
-import dev.lockstep.threads.loader.ReflectiveStatics;
+import dev.lockstep.threads.reflection.ReflectiveStatics;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

@@ -9,7 +9,7 @@ import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.JvmOptions;
 import dev.lockstep.threads.loader.GapScanner;
 import dev.lockstep.threads.loader.LoadSettings;
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.scheduler.GapTracker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
@@ -74,10 +74,12 @@ class GapsTest {
                 case "rewritten class" -> throw new VerifyError("Bad type on operand stack\nException Details:");
                 case "rejected" -> new java.net.Socket().sendUrgentData(1);
                 case "unsupported" -> Files.readAttributes(Path.of("/"), "acl:*");
-                case "marked" -> throw Gaps.mark(new IOException("no df"), "it starts the program df", "Do without.");
+                case "marked" ->
+                    throw GapTracker.mark(new IOException("no df"), "it starts the program df", "Do without.");
                 case "internal field" ->
-                    throw Gaps.markIfSubstituted(new NoSuchFieldException(), Thread.class, "eetop");
-                case "misspelt field" -> throw Gaps.markIfSubstituted(new NoSuchFieldException(), Thread.class, "nmae");
+                    throw GapTracker.markIfSubstituted(new NoSuchFieldException(), Thread.class, "eetop");
+                case "misspelt field" ->
+                    throw GapTracker.markIfSubstituted(new NoSuchFieldException(), Thread.class, "nmae");
                 case "cast of a copy" -> say((List<?>) (Object) new HashMap<>());
                 case "cast of a renamed copy" -> say((CompletableFuture<?>) (Object) new ConcurrentHashMap<>());
                 case "cast of a thread" -> say((Worker) new Thread());

@@ -8,7 +8,7 @@ import dev.lockstep.protocol.Value;
 import dev.lockstep.server.ClientConfig;
 import dev.lockstep.server.OperationFailedException;
 import dev.lockstep.server.ServerClient;
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.scheduler.GapTracker;
 import java.lang.reflect.Constructor;
 import java.util.Deque;
 import java.util.Objects;
@@ -157,10 +157,10 @@ final class ConnectionPool {
                     complete(new ClientEvent.Succeeded(id, apply(connection, operation)), true);
                 }
             } catch (OperationFailedException e) {
-                Gaps.rejectIfCauseOf(e);
+                GapTracker.rejectIfCauseOf(e);
                 complete(new ClientEvent.Failed(id, String.valueOf(e.getMessage())), isConnected);
             } catch (Exception e) {
-                Gaps.rejectIfCauseOf(e);
+                GapTracker.rejectIfCauseOf(e);
                 System.err.println(
                         (isConnected ? operation.kind() + " " + operation.key() : "connect") + " failed: " + e);
                 complete(

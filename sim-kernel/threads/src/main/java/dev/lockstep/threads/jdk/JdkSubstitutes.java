@@ -9,8 +9,8 @@ import dev.lockstep.threads.scheduler.GuestScopedValue;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.GuestThreadGroup;
 import dev.lockstep.threads.scheduler.GuestThreadLocal;
+import dev.lockstep.threads.scheduler.GuestVirtualThreads;
 import dev.lockstep.threads.scheduler.NativeCode;
-import dev.lockstep.threads.scheduler.VirtualThreads;
 import java.util.List;
 
 /** Lists the classes with substitution annotations, except the file and reflection substitutes. */
@@ -22,7 +22,7 @@ public final class JdkSubstitutes {
             GuestThreadLocal.class,
             GuestScopedValue.class,
             GuestLockSupport.class,
-            VirtualThreads.class,
+            GuestVirtualThreads.class,
             ThreadBuilders.class,
             Waiting.class,
             SequentialStreams.class,

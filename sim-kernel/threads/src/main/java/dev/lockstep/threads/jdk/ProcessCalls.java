@@ -3,7 +3,7 @@ package dev.lockstep.threads.jdk;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ProcessLaunch;
@@ -39,7 +39,7 @@ public final class ProcessCalls {
     }
 
     private static ProcessExit exitWith(int status) {
-        return Gaps.examine(
+        return GapTracker.examine(
                 new ProcessExit(
                         "it exits with status " + status, Incarnation.current().justCaught()),
                 status);

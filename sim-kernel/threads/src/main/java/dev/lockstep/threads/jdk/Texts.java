@@ -2,8 +2,8 @@ package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.loader.JdkMonitors;
-import dev.lockstep.threads.loader.Originals;
-import dev.lockstep.threads.loader.ReflectiveNames;
+import dev.lockstep.threads.reflection.Originals;
+import dev.lockstep.threads.reflection.ReflectiveNames;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Privileged;

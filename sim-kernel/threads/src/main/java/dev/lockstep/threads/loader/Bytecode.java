@@ -1,12 +1,16 @@
 package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.ATHROW;
+import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.F_NEW;
+import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.ISTORE;
+import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.RETURN;
 
 import com.google.common.collect.MoreCollectors;
@@ -24,6 +28,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -31,23 +36,23 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Helpers for building ASM instructions. */
-final class Bytecode {
+public final class Bytecode {
     private static final Map<List<Object>, MethodInsnNode> CALLS = new ConcurrentHashMap<>();
 
     private Bytecode() {}
 
-    static InsnList list(AbstractInsnNode... instructions) {
+    public static InsnList list(AbstractInsnNode... instructions) {
         InsnList list = new InsnList();
         Arrays.stream(instructions).forEach(list::add);
         return list;
     }
 
-    static InsnNode op(int opcode) {
+    public static InsnNode op(int opcode) {
         return new InsnNode(opcode);
     }
 
     /** Returns a call to the only static method with the given name. */
-    static MethodInsnNode call(Class<?> owner, String name) {
+    public static MethodInsnNode call(Class<?> owner, String name) {
         return (MethodInsnNode) copy(CALLS.computeIfAbsent(List.of(owner, name), key -> findCall(owner, name)));
     }
 
@@ -107,5 +112,23 @@ final class Bytecode {
         code.add(after.get());
         code.add(op(ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
+    }
+
+    /**
+     * Makes a method return what the given code pushes, unless that is null.
+     *
+     * @param type the internal name of the value's type
+     * @param parameters the method's receiver and parameters, as in a stack map frame
+     */
+    static void returnUnlessNull(MethodNode method, InsnList code, String type, Object... parameters) {
+        LabelNode isNull = new LabelNode();
+        code.add(list(
+                op(DUP),
+                new JumpInsnNode(IFNULL, isNull),
+                op(ARETURN),
+                isNull,
+                new FrameNode(F_NEW, parameters.length, parameters, 1, new Object[] {type}),
+                op(POP)));
+        method.instructions.insert(code);
     }
 }

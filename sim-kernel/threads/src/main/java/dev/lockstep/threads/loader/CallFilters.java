@@ -13,6 +13,8 @@ import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.StandardStreams;
 import dev.lockstep.threads.jdk.Texts;
 import dev.lockstep.threads.jdk.XmlReferences;
+import dev.lockstep.threads.reflection.MemberOrder;
+import dev.lockstep.threads.reflection.ThreadMethods;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;

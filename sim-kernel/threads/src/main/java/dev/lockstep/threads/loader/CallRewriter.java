@@ -27,6 +27,7 @@ import static org.objectweb.asm.Opcodes.SWAP;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.Logging;
 import dev.lockstep.threads.jdk.StandardStreams;
+import dev.lockstep.threads.reflection.EnumConstants;
 import dev.lockstep.threads.scheduler.CallSites;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.defined.OwnLoader;
+import dev.lockstep.threads.scheduler.GapTracker;
 import java.lang.StackWalker.StackFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** Finds the extent of a catch block, which a class file does not record: the code that is reachable only through its start. */
 public final class CatchBlocks {
-    public static final Gaps.Code OF_GUESTS = new Gaps.Code() {
+    public static final GapTracker.Code OF_GUESTS = new GapTracker.Code() {
         @Override
         public boolean isInCatchBlock(StackFrame start, StackFrame frame) {
             CatchBlocks code = of(start);

@@ -14,7 +14,7 @@ import org.objectweb.asm.commons.SimpleRemapper;
 import org.objectweb.asm.tree.ClassNode;
 
 /** The bytes of a class that a guest defines at run time. They may name the JDK's types, or our copies of them. Immutable. */
-final class ClassFile {
+public final class ClassFile {
     // JVMS §4.4
     private static final int CLASS = 7;
     private static final int FIELD = 9;
@@ -23,20 +23,20 @@ final class ClassFile {
     private static final int NAME_AND_TYPE = 12;
     private static final int METHOD_TYPE = 16;
 
-    final byte[] bytes;
-    final HashCode digest;
+    public final byte[] bytes;
+    public final HashCode digest;
 
     /** The class without its code, and with its types renamed. */
-    final ClassNode outline = new ClassNode();
+    public final ClassNode outline = new ClassNode();
 
     /** The classes whose fields or methods the code uses. */
-    final SortedSet<String> owners = new TreeSet<>();
+    public final SortedSet<String> owners = new TreeSet<>();
 
     /** The classes that the JVM may resolve for this one. */
-    final SortedSet<String> mentioned = new TreeSet<>();
+    public final SortedSet<String> mentioned = new TreeSet<>();
 
     /** The classes of the parameters and results of its methods. */
-    final SortedSet<String> inSignatures = new TreeSet<>();
+    public final SortedSet<String> inSignatures = new TreeSet<>();
 
     ClassFile(byte[] bytes, HashCode digest, Substitutions substitutions) {
         this.bytes = bytes;
@@ -52,7 +52,7 @@ final class ClassFile {
         owners.removeIf(owner -> owner.startsWith("["));
     }
 
-    String name() {
+    public String name() {
         return outline.name;
     }
 

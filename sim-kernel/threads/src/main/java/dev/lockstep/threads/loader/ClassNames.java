@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  * Decides which classes a guest shares with the host, which JDK classes are copied and rewritten for it, and how the
  * copies are named.
  */
-final class ClassNames {
-    static final String OBJECT = "java/lang/Object";
-    static final String COPY_PREFIX = CallSites.COPY_PREFIX.replace('.', '/');
+public final class ClassNames {
+    public static final String OBJECT = "java/lang/Object";
+    public static final String COPY_PREFIX = CallSites.COPY_PREFIX.replace('.', '/');
 
     /**
      * Classes whose copy replaces the original type. Atomics, exceptions and the interfaces that other JDK classes use
@@ -46,7 +46,7 @@ final class ClassNames {
                 && !name.startsWith("dev/lockstep/threads/jdk/rewritten/");
     }
 
-    static boolean isCopy(String name) {
+    public static boolean isCopy(String name) {
         return name.startsWith(COPY_PREFIX);
     }
 
@@ -58,7 +58,7 @@ final class ClassNames {
         return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches();
     }
 
-    static boolean isSubclassed(String name) {
+    public static boolean isSubclassed(String name) {
         return name.startsWith("java/util/") && SUBCLASSED.matcher(name).matches();
     }
 
@@ -67,7 +67,7 @@ final class ClassNames {
     }
 
     /** Returns whether this is a node, view or iterator of a hash table that guests create as a copy. */
-    static boolean isNestedInHashTable(String name) {
+    public static boolean isNestedInHashTable(String name) {
         int nested = name.indexOf('$');
         return nested > 0 && isSubclassed(name.substring(0, nested));
     }
@@ -76,7 +76,7 @@ final class ClassNames {
         return STATEFUL.matcher(name).matches() || JdkCopies.contain(originalOf(name));
     }
 
-    static String staticsOf(String name) {
+    public static String staticsOf(String name) {
         return name + CallSites.STATICS_SUFFIX;
     }
 }

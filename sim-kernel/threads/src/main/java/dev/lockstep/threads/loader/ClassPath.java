@@ -28,7 +28,7 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Reads guest classes with their types renamed, and resolves their hierarchy without loading them. Thread-safe. */
-class ClassPath {
+public sealed class ClassPath permits DefinedPath {
     private static final int CLASS_FILE_MAGIC = 0xCAFEBABE;
     private static final int RELEASE_TO_MAJOR_VERSION = 44;
 
@@ -69,17 +69,16 @@ class ClassPath {
         }
     }
 
-    LoadSettings settings() {
+    public LoadSettings settings() {
         return settings;
     }
 
-    Substitutions substitutions() {
+    public Substitutions substitutions() {
         return substitutions;
     }
 
     /** Returns the JDK or Lockstep class of this name that guests share with the host, or null if there is none. */
-    @Nullable
-    Class<?> hostClass(String name) {
+    public @Nullable Class<?> hostClass(String name) {
         return hostClasses
                 .computeIfAbsent(name, key -> {
                     ClassLoader loader = ClassNames.isLockstep(key)
@@ -94,7 +93,7 @@ class ClassPath {
                 .orElse(null);
     }
 
-    boolean isJdk(String name) {
+    public boolean isJdk(String name) {
         return !ClassNames.isLockstep(name) && hostClass(name) != null;
     }
 
@@ -105,8 +104,7 @@ class ClassPath {
     }
 
     /** Returns a guest class without its code, or null if there is no such guest class. */
-    @Nullable
-    ClassNode outline(String name) {
+    public @Nullable ClassNode outline(String name) {
         return outlines.computeIfAbsent(
                         name, key -> Optional.ofNullable(read(key, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG)))
                 .orElse(null);
@@ -158,15 +156,14 @@ class ClassPath {
     }
 
     /** Returns whether a class or one of its superclasses must be initialized in each incarnation. */
-    boolean needsInitialization(String name) {
+    public boolean needsInitialization(String name) {
         ClassNode type = outline(name);
         return type != null
                 && ((hasOwnStatics(name) && declares(type, "<clinit>", "()V")) || needsInitialization(type.superName));
     }
 
     /** Returns the class whose statics object holds a static field, or null if the field is not moved. */
-    @Nullable
-    String holderOf(String owner, String field) {
+    public @Nullable String holderOf(String owner, String field) {
         ClassNode declarer = declarerOf(owner, field);
         boolean isMoved = declarer != null
                 && hasOwnStatics(declarer.name)
@@ -210,8 +207,7 @@ class ClassPath {
     }
 
     /** Returns the class of some constant of an enum that has a body, or null if none has. */
-    @Nullable
-    String anyConstantBodyOf(String name) {
+    public @Nullable String anyConstantBodyOf(String name) {
         return Stream.ofNullable(outline(name))
                 .flatMap(this::constantBodiesOf)
                 .map(body -> body.name)

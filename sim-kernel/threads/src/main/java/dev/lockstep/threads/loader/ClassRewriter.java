@@ -29,6 +29,7 @@ import static org.objectweb.asm.Opcodes.V1_7;
 import static org.objectweb.asm.Opcodes.V1_8;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.reflection.SerialLambdas;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.NativeCode;
 import java.util.List;
@@ -48,9 +49,9 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites one class so that it runs under the scheduler, with the static fields and identity hashes of the running incarnation. */
-final class ClassRewriter {
+public final class ClassRewriter {
     /** The field in which a guest object caches its identity hash. */
-    static final String HASH_FIELD = "$identityHash";
+    public static final String HASH_FIELD = "$identityHash";
 
     private final ClassNode type;
     private final ClassPath path;

@@ -31,8 +31,7 @@ final class DefinedPath extends ClassPath {
     }
 
     @Override
-    @Nullable
-    ClassNode outline(String name) {
+    public @Nullable ClassNode outline(String name) {
         if (name.equals(self.name)) {
             return self;
         }
@@ -50,14 +49,13 @@ final class DefinedPath extends ClassPath {
     }
 
     @Override
-    boolean needsInitialization(String name) {
+    public boolean needsInitialization(String name) {
         return !isHiddenSelf(name) && super.needsInitialization(name);
     }
 
-    /** Returns null for the fields of other classes, which {@link LinkedStatics} finds when they are first used. */
+    /** Returns null for the fields of other classes, which {@link dev.lockstep.threads.defined.LinkedStatics} finds when they are first used. */
     @Override
-    @Nullable
-    String holderOf(String owner, String field) {
+    public @Nullable String holderOf(String owner, String field) {
         return isOwnField(owner, field) ? super.holderOf(owner, field) : null;
     }
 

@@ -6,14 +6,14 @@ package dev.lockstep.threads.loader;
  * @param file the bytes before rewriting
  * @param bytes the rewritten bytes
  */
-record Definition(ClassFile file, DefinedPath path, byte[] bytes) {
+public record Definition(ClassFile file, DefinedPath path, byte[] bytes) {
     /** Returns the internal name under which the JVM knows the class. */
-    String name() {
+    public String name() {
         return file.name();
     }
 
     /** Returns whether rewritten code refers to a class that holds this one's static fields. */
-    boolean hasStaticsClass() {
+    public boolean hasStaticsClass() {
         return path.needsInitialization(name())
                 || (path.hasOwnStatics(name()) && file.outline.fields.stream().anyMatch(ClassPath::isMoved));
     }

@@ -8,6 +8,8 @@ import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.SWAP;
 import static org.objectweb.asm.Opcodes.V21;
 
+import dev.lockstep.threads.reflection.EnumConstants;
+import dev.lockstep.threads.reflection.EnumPlaceholders;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.objectweb.asm.ConstantDynamic;
@@ -36,7 +38,7 @@ final class EnumRewriter {
                         .filter(field -> (field.access & ACC_ENUM) != 0)
                         .map(field -> field.name)
                         .collect(Collectors.joining(EnumPlaceholders.SEPARATOR));
-                Prologues.returnUnlessNull(
+                Bytecode.returnUnlessNull(
                         method,
                         Bytecode.list(
                                 new LdcInsnNode(Type.getObjectType(type.name)),
@@ -119,7 +121,7 @@ final class EnumRewriter {
     /** The JDK calls {@code toString} on the elements of an annotation. */
     private static void describeConstant(ClassNode type, MethodNode method) {
         if (method.instructions.size() > 0) {
-            Prologues.returnUnlessNull(
+            Bytecode.returnUnlessNull(
                     method,
                     Bytecode.list(new VarInsnNode(ALOAD, 0), Bytecode.call(EnumPlaceholders.class, "describe")),
                     "java/lang/String",

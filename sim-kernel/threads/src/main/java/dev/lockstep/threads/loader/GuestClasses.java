@@ -30,14 +30,14 @@ public final class GuestClasses {
     private final Cache<String, Boolean> absent =
             CacheBuilder.newBuilder().maximumSize(MAX_ABSENT_NAMES).build();
     private final AtomicInteger staticsIds = new AtomicInteger();
-    private final Definitions definitions;
+    private final DefinitionRewriter definitions;
 
     /** Creates an instance that reads class files from the given loader's resources. */
     public GuestClasses(ClassLoader source, LoadSettings settings) {
         this.source = source;
         path = new ClassPath(source, settings);
         files = settings.hasCompleteJdk() ? ClassPathEntries.mount(source) : null;
-        definitions = new Definitions(path, staticsIds::getAndIncrement);
+        definitions = new DefinitionRewriter(path, staticsIds::getAndIncrement);
     }
 
     /** Returns the classes of the given jars, followed by the user's code; see {@link JarsFirstLoader}. */
@@ -56,19 +56,19 @@ public final class GuestClasses {
         return new GuestLoader(this).runtime();
     }
 
-    ClassLoader source() {
+    public ClassLoader source() {
         return source;
     }
 
-    ClassPath path() {
+    public ClassPath path() {
         return path;
     }
 
-    Definitions definitions() {
+    public DefinitionRewriter definitions() {
         return definitions;
     }
 
-    static byte[] toBytes(ClassNode type) {
+    public static byte[] toBytes(ClassNode type) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();

@@ -1,5 +1,7 @@
 package dev.lockstep.threads.loader;
 
+import dev.lockstep.threads.defined.InjectedClasses;
+import dev.lockstep.threads.defined.LoaderInternals;
 import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class GuestLoader extends ClassLoader implements ClassPathFiles.Owner {
     private final GuestClasses classes;
     private final GuestRuntime runtime = new GuestRuntime(this);
-    private final SharedDefinitions definitions = new SharedDefinitions(this);
+    private final InjectedClasses definitions = new InjectedClasses(this);
 
     GuestLoader(GuestClasses classes) {
         super(ClassLoader.getPlatformClassLoader());
@@ -56,25 +58,25 @@ public final class GuestLoader extends ClassLoader implements ClassPathFiles.Own
     }
 
     /** Returns the class path of the calling guest thread. */
-    static ClassPath currentPath() {
+    public static ClassPath currentPath() {
         return current().classes.path();
     }
 
     /** Returns the loader of the calling guest thread's class path. */
-    static GuestLoader current() {
+    public static GuestLoader current() {
         return (GuestLoader) Incarnation.current().loader();
     }
 
-    SharedDefinitions definitions() {
+    public InjectedClasses definitions() {
         return definitions;
     }
 
     /** Makes the assertions of a guest's own loader independent of the host's JVM options. */
-    void copyAssertionStatusTo(ClassLoader other) {
+    public void copyAssertionStatusTo(ClassLoader other) {
         LoaderInternals.copyAssertionStatus(this, other);
     }
 
-    GuestClasses classes() {
+    public GuestClasses classes() {
         return classes;
     }
 

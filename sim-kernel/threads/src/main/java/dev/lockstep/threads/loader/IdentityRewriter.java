@@ -10,6 +10,9 @@ import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 
+import dev.lockstep.threads.reflection.Originals;
+import dev.lockstep.threads.reflection.ReflectiveTables;
+import dev.lockstep.threads.reflection.SerialForms;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Type;

@@ -17,6 +17,7 @@ import static org.objectweb.asm.Opcodes.L2I;
 import static org.objectweb.asm.Opcodes.LRETURN;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 
+import dev.lockstep.threads.reflection.ReflectiveNames;
 import dev.lockstep.threads.scheduler.Synchronizer;
 import java.util.Map;
 import java.util.TreeMap;

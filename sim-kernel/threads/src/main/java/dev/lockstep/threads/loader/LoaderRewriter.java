@@ -5,6 +5,7 @@ import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.INTEGER;
 
+import dev.lockstep.threads.defined.OwnLoader;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -46,7 +47,7 @@ final class LoaderRewriter {
     }
 
     private static void intercept(MethodNode method, Object... parameters) {
-        Prologues.returnUnlessNull(
+        Bytecode.returnUnlessNull(
                 method,
                 Bytecode.list(
                         new VarInsnNode(ALOAD, 0),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The JDK calls through which a guest would escape the simulation, as listed in {@code rejected-calls.txt}. This guards
  * against accidents; it is not a sandbox.
  */
-final class RejectedCalls {
+public final class RejectedCalls {
     private static final List<Rule> RULES = read();
 
     private static final String FILE_REMEDY =
@@ -31,7 +31,7 @@ final class RejectedCalls {
      * Returns why a JDK call cannot be simulated and what the user can do, or null if it is allowed. Not invoked for
      * calls that have a substitute.
      */
-    static @Nullable String describe(String owner, String name, String descriptor, LoadSettings settings) {
+    public static @Nullable String describe(String owner, String name, String descriptor, LoadSettings settings) {
         return VERDICTS.computeIfAbsent(
                         new Call(owner, name, descriptor, settings.hasCompleteJdk()),
                         call -> Optional.ofNullable(match(call)))

@@ -13,8 +13,8 @@ import org.objectweb.asm.commons.SerialVersionUIDAdder;
 import org.objectweb.asm.tree.ClassNode;
 
 /** Declares the default {@code serialVersionUID} of a class, which would otherwise be computed from its rewritten members. */
-final class SerialVersions extends SerialVersionUIDAdder {
-    static final String FIELD = "serialVersionUID";
+public final class SerialVersions extends SerialVersionUIDAdder {
+    public static final String FIELD = "serialVersionUID";
 
     private static final String SERIALIZABLE = "java/io/Serializable";
 

@@ -42,9 +42,9 @@ import org.objectweb.asm.tree.VarInsnNode;
  * Generates the {@link ClassStatics} subclass for a guest class. It has the static fields as instance fields, and a
  * getter for the running incarnation's instance.
  */
-final class StaticsGenerator {
+public final class StaticsGenerator {
     /** The static method of the generated class that returns the running incarnation's instance. */
-    static final String GETTER = "get";
+    public static final String GETTER = "get";
 
     private static final String BASE = Type.getInternalName(ClassStatics.class);
 

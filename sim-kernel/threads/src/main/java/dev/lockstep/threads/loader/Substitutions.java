@@ -1,12 +1,22 @@
 package dev.lockstep.threads.loader;
 
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.defined.DefinedClasses;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
 import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.net.Sockets;
 import dev.lockstep.threads.process.GuestProcess;
+import dev.lockstep.threads.reflection.EnumConstants;
+import dev.lockstep.threads.reflection.LaterFields;
+import dev.lockstep.threads.reflection.ReflectiveCalls;
+import dev.lockstep.threads.reflection.ReflectiveMembers;
+import dev.lockstep.threads.reflection.ReflectiveNames;
+import dev.lockstep.threads.reflection.ReflectiveStatics;
+import dev.lockstep.threads.reflection.ReflectiveTables;
+import dev.lockstep.threads.reflection.SerialForms;
+import dev.lockstep.threads.reflection.SerialLambdas;
 import dev.lockstep.threads.scheduler.GuestStackTraces;
 import dev.lockstep.threads.security.SecurityCopies;
 import dev.lockstep.threads.substitution.JdkCopies;
@@ -27,7 +37,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.Remapper;
 
 /** The table of the JDK substitutions of one revision, built from the annotations on the substitutes. */
-final class Substitutions {
+public final class Substitutions {
     private static final Map<Integer, Substitutions> BY_REVISION = new ConcurrentHashMap<>();
 
     private final int revision;
@@ -42,7 +52,7 @@ final class Substitutions {
      *
      * @param isTyped whether the parameter types must match, rather than only the parameter count
      */
-    record Redirect(Substitutions table, String owner, Method target, boolean isTyped, boolean delegates) {
+    public record Redirect(Substitutions table, String owner, Method target, boolean isTyped, boolean delegates) {
         /** Returns the target's descriptor, remapped to guest types. */
         String descriptor() {
             return table.descriptors.computeIfAbsent(
@@ -102,7 +112,7 @@ final class Substitutions {
     }
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */
-    String typeFor(String name) {
+    public String typeFor(String name) {
         if (JdkCopies.contain(name, revision)) {
             return ClassNames.COPY_PREFIX + name;
         }
@@ -117,7 +127,7 @@ final class Substitutions {
      * Returns the class that guest code instantiates or extends instead of the given class, or the same name if there
      * is none.
      */
-    String subclassFor(String name) {
+    public String subclassFor(String name) {
         return ClassNames.isSubclassed(name)
                         && (RuntimeFeature.COMPLETE_JDK.isIn(revision) || !name.equals("java/util/Hashtable"))
                 ? ClassNames.COPY_PREFIX + name
@@ -141,7 +151,7 @@ final class Substitutions {
     }
 
     /** Returns a remapper that restores the JDK's names. */
-    Remapper inverse() {
+    public Remapper inverse() {
         return new Remapper(Opcodes.ASM9) {
             @Override
             public String map(String name) {
@@ -156,8 +166,8 @@ final class Substitutions {
      * @param descriptor the call's descriptor, in guest types
      * @param inheritsFrom tests whether the called class inherits the method from a given class
      */
-    @Nullable
-    Redirect redirectFor(String name, String descriptor, boolean isStatic, Predicate<String> inheritsFrom) {
+    public @Nullable Redirect redirectFor(
+            String name, String descriptor, boolean isStatic, Predicate<String> inheritsFrom) {
         for (Redirect redirect : redirects.getOrDefault(name, List.of())) {
             if (redirect.accepts(isStatic, Type.getArgumentTypes(descriptor)) && inheritsFrom.test(redirect.owner)) {
                 return redirect;

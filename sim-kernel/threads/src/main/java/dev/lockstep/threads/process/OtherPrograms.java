@@ -3,7 +3,7 @@ package dev.lockstep.threads.process;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.jdk.SystemProperties;
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.File;
@@ -85,7 +85,7 @@ public final class OtherPrograms {
     }
 
     private static IOException absent(String method, String program) {
-        return Gaps.mark(
+        return GapTracker.mark(
                 new IOException("Cannot run program \"" + program + "\": error=2, No such file or directory"),
                 "it starts a process (java.lang." + method + ") for " + program,
                 "Other programs are not simulated: turn off the feature that runs the command, or make that program a node.");

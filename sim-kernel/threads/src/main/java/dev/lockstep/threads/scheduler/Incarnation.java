@@ -34,7 +34,7 @@ public final class Incarnation {
 
     /** Null in older revisions, in which only missing native code is recognized as the cause of a failure. */
     @Nullable
-    Gaps gaps;
+    GapTracker gaps;
 
     private final Settings settings;
     private final Choices choices;
@@ -89,8 +89,8 @@ public final class Incarnation {
     }
 
     /** Rejects the guest from now on if it ends because of something that is not simulated. */
-    public void watchGaps(Gaps.Code code, boolean isRestart) {
-        gaps = new Gaps(this, code, isRestart);
+    public void watchGaps(GapTracker.Code code, boolean isRestart) {
+        gaps = new GapTracker(this, code, isRestart);
     }
 
     /** Implements {@link dev.lockstep.hosting.ThreadedProcess#survivedGaps}. */

@@ -2,7 +2,7 @@ package dev.lockstep.threads.jdk.rewritten;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
-import dev.lockstep.threads.scheduler.VirtualThreads;
+import dev.lockstep.threads.scheduler.GuestVirtualThreads;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
@@ -163,7 +163,7 @@ public final class ThreadBuilders {
         public Thread unstarted(Runnable task) {
             Objects.requireNonNull(task);
             return settings.create(name -> (Thread)
-                    VirtualThreads.create(task, Objects.requireNonNullElse(name, ""), settings.inheritsLocals));
+                    GuestVirtualThreads.create(task, Objects.requireNonNullElse(name, ""), settings.inheritsLocals));
         }
 
         @Override

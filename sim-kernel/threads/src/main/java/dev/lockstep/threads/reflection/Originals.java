@@ -1,5 +1,7 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
+import dev.lockstep.threads.loader.ClassNames;
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *       words, as a start-up check does.
  * </ul>
  */
-public final class Gaps {
+public final class GapTracker {
     /** Causes can form a cycle. */
     private static final int MAX_CAUSES = 32;
 
@@ -138,7 +138,7 @@ public final class Gaps {
         int sinceGap;
     }
 
-    Gaps(Incarnation incarnation, Code code, boolean isRestart) {
+    GapTracker(Incarnation incarnation, Code code, boolean isRestart) {
         this.isRestart = isRestart;
         this.incarnation = incarnation;
         this.code = code;
@@ -151,7 +151,7 @@ public final class Gaps {
      * @param remedy a sentence on what the user can do
      */
     public static <T extends Throwable> T mark(T thrown, String what, String remedy) {
-        Gaps gaps = Incarnation.current().gaps;
+        GapTracker gaps = Incarnation.current().gaps;
         if (gaps != null) {
             gaps.marks.put(thrown, new Mark(what, remedy));
         }
@@ -168,7 +168,7 @@ public final class Gaps {
 
     /** Ends the run if a gap has caused an exception that nothing else will handle. Does nothing in a real process. */
     public static void rejectIfCauseOf(Throwable failure) {
-        Gaps gaps = GuestRuntime.isGuestThread() ? Incarnation.current().gaps : null;
+        GapTracker gaps = GuestRuntime.isGuestThread() ? Incarnation.current().gaps : null;
         UnsupportedGuestException rejection = gaps == null ? null : gaps.rejectionOf(failure);
         if (rejection != null) {
             throw Incarnation.current().fail(rejection);
@@ -180,7 +180,7 @@ public final class Gaps {
      * contributed to it as a suppressed exception.
      */
     public static ProcessExit examine(ProcessExit exit, int status) {
-        Gaps gaps = Incarnation.current().gaps;
+        GapTracker gaps = Incarnation.current().gaps;
         if (gaps != null && !gaps.seen.isEmpty()) {
             gaps.examineExit(exit, status);
         }
@@ -268,7 +268,7 @@ public final class Gaps {
         Seen handled = current == null ? null : current.handled;
         if (current != null && handled != null) {
             boolean isDirect = isRuntime(current.frame)
-                    || stack.stream().skip(current.depth + 1L).allMatch(Gaps::isRuntime);
+                    || stack.stream().skip(current.depth + 1L).allMatch(GapTracker::isRuntime);
             boolean isJustLogged = handled == justLogged && loggedNanos == incarnation.scheduler.nowNanos();
             if (isDirect || isJustLogged || handled.prominence == Prominence.ERROR) {
                 throw incarnation.fail(rejection(handled));
@@ -398,7 +398,7 @@ public final class Gaps {
 
     private static boolean isHook(StackFrame frame) {
         return isRuntime(frame)
-                && (frame.getDeclaringClass() == Gaps.class
+                && (frame.getDeclaringClass() == GapTracker.class
                         || frame.getMethodName().startsWith("caught"));
     }
 

@@ -1,7 +1,10 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import com.google.common.base.Throwables;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.defined.DefinedClasses;
+import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.loader.StaticsGenerator;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.scheduler.Privileged;

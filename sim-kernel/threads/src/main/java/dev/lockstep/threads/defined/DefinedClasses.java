@@ -1,7 +1,14 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.loader.ClassFile;
+import dev.lockstep.threads.loader.ClassNames;
+import dev.lockstep.threads.loader.ClassPath;
+import dev.lockstep.threads.loader.Definition;
+import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.reflection.ReflectiveCalls;
+import dev.lockstep.threads.reflection.ReflectiveStatics;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
@@ -25,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Rewrites the classes that a guest defines at run time, and finds them again. */
 public final class DefinedClasses {
     /** The substitutes for defining and loading classes. */
-    static final List<Class<?>> SUBSTITUTES =
+    public static final List<Class<?>> SUBSTITUTES =
             List.of(DefinedClasses.class, ClassLoaders.class, JdkGenerators.class, Modules.class);
 
     private DefinedClasses() {}
@@ -147,7 +154,7 @@ public final class DefinedClasses {
     }
 
     /** Implements {@link Class#forName(String, boolean, ClassLoader)}, except for the initializers of the running incarnation. */
-    static Class<?> forName(String name, boolean initializes, @Nullable ClassLoader loader)
+    public static Class<?> forName(String name, boolean initializes, @Nullable ClassLoader loader)
             throws ClassNotFoundException {
         OwnLoader own = OwnLoader.of(loader);
         boolean isArray = name.startsWith("[");
@@ -169,23 +176,23 @@ public final class DefinedClasses {
     }
 
     /** Returns whether a class was rewritten, whichever loader has defined it. */
-    static boolean isGuest(Class<?> type) {
+    public static boolean isGuest(Class<?> type) {
         return type.getClassLoader() instanceof GuestLoader || type.getClassLoader() instanceof OwnLoader.Holder;
     }
 
     /** Returns whether each incarnation has its own copy of a static field that the class declares. */
-    static boolean isMoved(Class<?> type, String field) {
+    public static boolean isMoved(Class<?> type, String field) {
         ClassPath path = pathOf(type);
         return path != null && path.holderOf(realNameOf(type), field) != null;
     }
 
-    static boolean needsInitialization(Class<?> type) {
+    public static boolean needsInitialization(Class<?> type) {
         ClassPath path = pathOf(type);
         return path != null && path.needsInitialization(realNameOf(type));
     }
 
     /** Returns the generated class that holds the static fields of a guest class. */
-    static Class<?> staticsClassOf(Class<?> type) throws ClassNotFoundException {
+    public static Class<?> staticsClassOf(Class<?> type) throws ClassNotFoundException {
         String name = ClassNames.staticsOf(realNameOf(type)).replace('/', '.');
         Class<?> statics = type.getClassLoader() instanceof GuestLoader shared
                 ? shared.loadClass(name)
@@ -196,8 +203,8 @@ public final class DefinedClasses {
         return statics;
     }
 
-    /** Returns the internal name under which the JVM knows a class; see {@link SharedDefinitions}. */
-    static String realNameOf(Class<?> type) {
+    /** Returns the internal name under which the JVM knows a class; see {@link InjectedClasses}. */
+    public static String realNameOf(Class<?> type) {
         Definition definition = definitionOf(type);
         return definition == null ? type.getName().replace('.', '/') : definition.name();
     }
@@ -224,7 +231,7 @@ public final class DefinedClasses {
         return name.startsWith("java/");
     }
 
-    static @Nullable ClassPath pathOf(Class<?> type) {
+    public static @Nullable ClassPath pathOf(Class<?> type) {
         Definition definition = definitionOf(type);
         if (definition != null) {
             return definition.path();

@@ -1,8 +1,11 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Primitives;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.defined.DefinedClasses;
+import dev.lockstep.threads.defined.LoaderInternals;
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.process.SerialFilters;
 import dev.lockstep.threads.scheduler.ClassLoading;
 import dev.lockstep.threads.substitution.Replaces;

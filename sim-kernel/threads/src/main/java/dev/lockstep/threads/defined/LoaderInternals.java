@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import com.google.common.base.Throwables;
 import dev.lockstep.threads.scheduler.JdkInternals;
@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The protected and private members of the JDK that are needed to stand in for a class loader. */
-final class LoaderInternals {
-    static final MethodHandles.Lookup LOOKUP = privilegedLookup();
+public final class LoaderInternals {
+    public static final MethodHandles.Lookup LOOKUP = privilegedLookup();
 
     private static final MethodHandle DEFINE_CLASS = method(
             "defineClass", Class.class, String.class, byte[].class, int.class, int.class, ProtectionDomain.class);
@@ -87,7 +87,7 @@ final class LoaderInternals {
         }
     }
 
-    static void set(Class<?> owner, String field, Class<?> type, Object target, Object value) {
+    public static void set(Class<?> owner, String field, Class<?> type, Object target, Object value) {
         try {
             LOOKUP.findSetter(owner, field, type).invoke(target, value);
         } catch (Throwable e) {
@@ -96,7 +96,7 @@ final class LoaderInternals {
     }
 
     /** Copies the fields, because a guest may override the methods that set them. */
-    static void copyAssertionStatus(ClassLoader from, ClassLoader to) {
+    public static void copyAssertionStatus(ClassLoader from, ClassLoader to) {
         String enabled = "defaultAssertionStatus";
         set(
                 ClassLoader.class,
@@ -115,7 +115,7 @@ final class LoaderInternals {
         set(Class.class, "name", String.class, type, name);
     }
 
-    static RuntimeException unchecked(Throwable thrown) {
+    public static RuntimeException unchecked(Throwable thrown) {
         Throwables.throwIfUnchecked(thrown);
         return new IllegalStateException(thrown);
     }

@@ -1,8 +1,9 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
@@ -29,7 +30,7 @@ public final class SerialLambdas {
     private SerialLambdas() {}
 
     /** Returns the targets of a method's serializable lambdas, before it is rewritten. */
-    static Map<InvokeDynamicInsnNode, Handle> targetsIn(MethodNode method) {
+    public static Map<InvokeDynamicInsnNode, Handle> targetsIn(MethodNode method) {
         Map<InvokeDynamicInsnNode, Handle> targets = new IdentityHashMap<>(1);
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof InvokeDynamicInsnNode dynamic
@@ -42,7 +43,7 @@ public final class SerialLambdas {
     }
 
     /** Renames the bridge that has replaced a target, if any. */
-    static void nameBridge(ClassNode type, InvokeDynamicInsnNode dynamic, Handle target) {
+    public static void nameBridge(ClassNode type, InvokeDynamicInsnNode dynamic, Handle target) {
         Handle bridge = (Handle) dynamic.bsmArgs[1];
         if (!bridge.equals(target)) {
             String text = target.getTag() + " " + target.getOwner() + " " + target.getDesc() + " " + target.getName();

@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;

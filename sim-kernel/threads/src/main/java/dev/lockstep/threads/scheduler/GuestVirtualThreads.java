@@ -5,14 +5,15 @@ import dev.lockstep.threads.substitution.ReplacesInternal;
 import org.jspecify.annotations.Nullable;
 
 /** Creates virtual threads, which are scheduled like all others. They have no carriers that they could pin. */
-public final class VirtualThreads {
+public final class GuestVirtualThreads {
     private final GuestThreadGroup group = new GuestThreadGroup(null, "VirtualThreads");
 
-    private VirtualThreads() {}
+    private GuestVirtualThreads() {}
 
     /** Returns an unstarted virtual thread. */
     public static Object create(Runnable task, String name, boolean inheritsLocals) {
-        GuestThreadGroup group = Incarnation.current().service(VirtualThreads.class, VirtualThreads::new).group;
+        GuestThreadGroup group =
+                Incarnation.current().service(GuestVirtualThreads.class, GuestVirtualThreads::new).group;
         GuestThread thread = new GuestThread(group, task, name, 0, inheritsLocals);
         thread.setDaemon(true);
         thread.setPriority(Thread.NORM_PRIORITY);

@@ -1,7 +1,12 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import dev.lockstep.threads.jdk.IdentityHashes;
-import dev.lockstep.threads.loader.Definitions.Kind;
+import dev.lockstep.threads.loader.ClassFile;
+import dev.lockstep.threads.loader.ClassPath;
+import dev.lockstep.threads.loader.Definition;
+import dev.lockstep.threads.loader.DefinitionRewriter;
+import dev.lockstep.threads.loader.DefinitionRewriter.Kind;
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.ClassLoading;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -76,7 +81,7 @@ public final class OwnLoader {
                 .forEach(granted -> JdkInternals.grant(granted, loader.getUnnamedModule()));
     }
 
-    static @Nullable OwnLoader of(@Nullable ClassLoader loader) {
+    public static @Nullable OwnLoader of(@Nullable ClassLoader loader) {
         return loader instanceof Holder holder ? holder.lockstepState() : null;
     }
 
@@ -113,7 +118,7 @@ public final class OwnLoader {
     private @Nullable Class<?> known(String name) throws ClassNotFoundException {
         if (name.startsWith("dev.lockstep.")
                 || name.startsWith(CallSites.COPY_PREFIX)
-                || SharedDefinitions.isVariant(name)) {
+                || InjectedClasses.isVariant(name)) {
             return shared.loadClass(name);
         }
         if (name.endsWith(CallSites.STATICS_SUFFIX)) {
@@ -148,7 +153,7 @@ public final class OwnLoader {
     /** Implements {@link Class#forName(String, boolean, ClassLoader)} for a class that is not an array. */
     Class<?> forName(String name, boolean initializes) throws ClassNotFoundException {
         Class<?> type = resolve(name);
-        if (SharedDefinitions.isVariant(DefinedClasses.realNameOf(type))) {
+        if (InjectedClasses.isVariant(DefinedClasses.realNameOf(type))) {
             return type;
         }
         answers = Map.of(name, type);
@@ -159,8 +164,7 @@ public final class OwnLoader {
         }
     }
 
-    @Nullable
-    Definition definitionOf(Class<?> type) {
+    public @Nullable Definition definitionOf(Class<?> type) {
         return definitions.get(type.getName().replace('.', '/'));
     }
 
@@ -236,7 +240,7 @@ public final class OwnLoader {
             DefinedClasses.addHierarchy(
                     Objects.requireNonNull(shared.definitions().find(name)), others);
         }
-        Definitions all = shared.classes().definitions();
+        DefinitionRewriter all = shared.classes().definitions();
         ClassFile file = all.rename(original, names);
         Set<String> seen = new HashSet<>(Set.of(file.name()));
         Deque<String> wanted = new ArrayDeque<>(file.owners);

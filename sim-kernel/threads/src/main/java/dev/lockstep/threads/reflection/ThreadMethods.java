@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import dev.lockstep.threads.jdk.rewritten.ThreadBuilders;
 import dev.lockstep.threads.scheduler.GuestThread;

@@ -1,7 +1,12 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import com.google.common.collect.ObjectArrays;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.defined.DefinedClasses;
+import dev.lockstep.threads.loader.ClassRewriter;
+import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.loader.RejectedCalls;
+import dev.lockstep.threads.loader.Substitutions;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.invoke.MethodHandle;
@@ -123,7 +128,7 @@ public final class ReflectiveCalls {
 
     private static Substitutions.@Nullable Redirect redirectFor(Method method) {
         String owner = Type.getInternalName(method.getDeclaringClass());
-        return isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
+        return DefinedClasses.isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
                 ? null
                 : GuestLoader.currentPath()
                         .substitutions()
@@ -154,9 +159,5 @@ public final class ReflectiveCalls {
                 .toArray(length -> Arrays.copyOf(members, length));
         Arrays.sort(visible, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
         return visible;
-    }
-
-    private static boolean isGuest(Class<?> type) {
-        return DefinedClasses.isGuest(type);
     }
 }

@@ -1,7 +1,9 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.loader.ClassNames;
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.lang.invoke.CallSite;
@@ -72,20 +74,20 @@ public final class JdkGenerators {
     public static Object newProxyInstance(
             @Nullable ClassLoader loader, Class<?>[] interfaces, InvocationHandler handler) throws Exception {
         ClassLoader definer = loaderFor(loader, interfaces);
-        return SharedDefinitions.withRealNames(() -> Proxy.newProxyInstance(definer, interfaces, handler));
+        return InjectedClasses.withRealNames(() -> Proxy.newProxyInstance(definer, interfaces, handler));
     }
 
     @Replaces(value = Proxy.class, since = COMPLETE_JDK)
     @SuppressWarnings("deprecation")
     public static Class<?> getProxyClass(@Nullable ClassLoader loader, Class<?>... interfaces) throws Exception {
         ClassLoader definer = loaderFor(loader, interfaces);
-        return SharedDefinitions.withRealNames(() -> Proxy.getProxyClass(definer, interfaces));
+        return InjectedClasses.withRealNames(() -> Proxy.getProxyClass(definer, interfaces));
     }
 
     @ReplacesInternal(value = REFLECTION_FACTORY, since = COMPLETE_JDK)
     public static @Nullable Constructor<?> newConstructorForSerialization(Object factory, Class<?> type)
             throws Exception {
-        return (Constructor<?>) SharedDefinitions.withRealNames(() -> factory.getClass()
+        return (Constructor<?>) InjectedClasses.withRealNames(() -> factory.getClass()
                 .getMethod("newConstructorForSerialization", Class.class)
                 .invoke(factory, type));
     }
@@ -93,7 +95,7 @@ public final class JdkGenerators {
     @ReplacesInternal(value = REFLECTION_FACTORY, since = COMPLETE_JDK)
     public static @Nullable Constructor<?> newConstructorForSerialization(
             Object factory, Class<?> type, Constructor<?> called) throws Exception {
-        return (Constructor<?>) SharedDefinitions.withRealNames(() -> factory.getClass()
+        return (Constructor<?>) InjectedClasses.withRealNames(() -> factory.getClass()
                 .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
                 .invoke(factory, type, called));
     }
@@ -127,7 +129,7 @@ public final class JdkGenerators {
                 DefinedClasses.isGuest(caller.lookupClass()) ? SITES.get(caller.lookupClass()) : new HashMap<>();
         CallSite site = sites.get(key);
         if (site == null) {
-            site = SharedDefinitions.withRealNames(
+            site = InjectedClasses.withRealNames(
                     () -> LambdaMetafactory.altMetafactory(caller, name, factoryType, arguments));
             sites.put(key, site);
         }

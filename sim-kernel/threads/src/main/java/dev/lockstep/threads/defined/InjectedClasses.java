@@ -1,6 +1,11 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
-import dev.lockstep.threads.loader.Definitions.Kind;
+import dev.lockstep.threads.loader.ClassFile;
+import dev.lockstep.threads.loader.ClassPath;
+import dev.lockstep.threads.loader.Definition;
+import dev.lockstep.threads.loader.DefinitionRewriter;
+import dev.lockstep.threads.loader.DefinitionRewriter.Kind;
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.IOException;
@@ -28,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * accepts a name once, so other content becomes a <i>variant</i>: its real name has a suffix, which {@link Class#getName} does not show.
  * No class can be unloaded before its loader, so a runtime with many classes that no incarnation needs is retired.
  */
-final class SharedDefinitions {
+public final class InjectedClasses {
     private static final String VARIANT = "$$Variant";
 
     /** The number of classes beyond those of {@link #INCARNATIONS_KEPT} incarnations at which the runtime is retired. */
@@ -47,7 +52,7 @@ final class SharedDefinitions {
     private int staticsClasses;
     private int mostPerIncarnation;
 
-    SharedDefinitions(GuestLoader loader) {
+    public InjectedClasses(GuestLoader loader) {
         this.loader = loader;
     }
 
@@ -65,7 +70,7 @@ final class SharedDefinitions {
         }
     }
 
-    static boolean isVariant(String realName) {
+    public static boolean isVariant(String realName) {
         return realName.contains(VARIANT);
     }
 
@@ -81,18 +86,16 @@ final class SharedDefinitions {
     }
 
     /** Returns whether any incarnation has used the binary name for a class that is not on the class path. */
-    boolean isTaken(String name) {
+    public boolean isTaken(String name) {
         return !namesTaken.isEmpty() && namesTaken.containsKey(name.replace('.', '/'));
     }
 
     /** Returns the class that the running incarnation has defined under a binary name, or null. */
-    @Nullable
-    Class<?> find(String name) {
+    public @Nullable Class<?> find(String name) {
         return GuestRuntime.isGuestThread() ? View.current().classes.get(name.replace('.', '/')) : null;
     }
 
-    @Nullable
-    Definition definitionOf(Class<?> type) {
+    public @Nullable Definition definitionOf(Class<?> type) {
         return definitions.get(type);
     }
 
@@ -171,7 +174,7 @@ final class SharedDefinitions {
                 .map(View.current().classes::get)
                 .filter(Objects::nonNull)
                 .forEach(type -> DefinedClasses.addHierarchy(type, others));
-        Definitions all = loader.classes().definitions();
+        DefinitionRewriter all = loader.classes().definitions();
         return all.rewrite(all.rename(file, names), others, kind);
     }
 

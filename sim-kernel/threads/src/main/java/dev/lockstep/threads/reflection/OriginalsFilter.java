@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import dev.lockstep.threads.scheduler.Privileged;
 import java.io.ObjectInputFilter;

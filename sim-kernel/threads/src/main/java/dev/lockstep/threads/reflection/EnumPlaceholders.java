@@ -1,6 +1,9 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.threads.defined.DefinedClasses;
+import dev.lockstep.threads.defined.LoaderInternals;
+import dev.lockstep.threads.loader.ClassPath;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the enum in whichever incarnation first reads an annotation, and keep that incarnation's objects. {@link EnumConstants} maps them back.
  */
 public final class EnumPlaceholders {
-    static final String SEPARATOR = ";";
+    public static final String SEPARATOR = ";";
 
     private static final ClassValue<AtomicReference<Object[]>> OF_ENUM = new ClassValue<>() {
         @Override

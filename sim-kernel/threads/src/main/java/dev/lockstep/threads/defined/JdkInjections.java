@@ -1,8 +1,14 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.V1_8;
 
+import dev.lockstep.threads.loader.Bytecode;
+import dev.lockstep.threads.loader.ClassNames;
+import dev.lockstep.threads.loader.ClassPath;
+import dev.lockstep.threads.loader.GuestClasses;
+import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.loader.Hooks;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -19,7 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
  * Classes that a guest injects into a package of the JDK, as generators do to reach {@code ClassLoader.defineClass}. They would outlive the
  * run there, so they go to a package of the shared loader instead. They can use what is public, or has a substitute.
  */
-final class JdkInjections {
+public final class JdkInjections {
     private static final String PACKAGE = "injected/";
     private static final String ANCHOR = "injected.Anchor";
 
@@ -42,7 +48,7 @@ final class JdkInjections {
     }
 
     /** Makes a rewritten class end the run where it would be denied the access that it has on a real JVM. */
-    static void rejectInternalAccess(ClassNode type, ClassPath path) {
+    public static void rejectInternalAccess(ClassNode type, ClassPath path) {
         if (!type.name.startsWith(PACKAGE)) {
             return;
         }

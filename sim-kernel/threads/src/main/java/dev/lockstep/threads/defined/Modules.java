@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 

@@ -1,9 +1,11 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.loader.ClassRewriter;
+import dev.lockstep.threads.loader.SerialVersions;
 import dev.lockstep.threads.scheduler.CallSites;
-import dev.lockstep.threads.scheduler.Gaps;
+import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.reflect.Field;
@@ -68,7 +70,7 @@ public final class ReflectiveMembers {
         try {
             field = type.getDeclaredField(name);
         } catch (NoSuchFieldException e) {
-            throw Gaps.markIfSubstituted(e, type, name);
+            throw GapTracker.markIfSubstituted(e, type, name);
         }
         if (isAdded(field)) {
             throw new NoSuchFieldException(name);

@@ -1,7 +1,8 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.ReplacesInternal;

@@ -12,6 +12,10 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import dev.lockstep.threads.defined.InjectedClasses;
+import dev.lockstep.threads.defined.JdkGenerators;
+import dev.lockstep.threads.defined.JdkInjections;
+import dev.lockstep.threads.defined.LinkedStatics;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.util.ArrayList;
@@ -33,12 +37,12 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites the classes that the guests of one class path define at run time, and caches them by content. Thread-safe. */
-final class Definitions {
+public final class DefinitionRewriter {
     private static final long MAX_CACHED_BYTES = 32 << 20;
     private static final String HIDDEN_INITIALIZER = "$initializeHidden";
 
     /** Who defines a class. */
-    enum Kind {
+    public enum Kind {
         /** A loader that the guest has created, and that belongs to one incarnation. */
         OWN_LOADER,
         /** The loader that all incarnations share. */
@@ -64,13 +68,13 @@ final class Definitions {
             .softValues()
             .build();
 
-    Definitions(ClassPath path, IntSupplier newStaticsId) {
+    DefinitionRewriter(ClassPath path, IntSupplier newStaticsId) {
         this.path = path;
         this.newStaticsId = newStaticsId;
     }
 
     /** Parses a class file, and throws the JVM's errors if it is malformed. The caller must not change the bytes afterwards. */
-    ClassFile parse(byte[] bytes) {
+    public ClassFile parse(byte[] bytes) {
         HashCode digest = Hashing.murmur3_128().hashBytes(bytes);
         ClassFile file = files.getIfPresent(digest);
         if (file == null) {
@@ -93,7 +97,7 @@ final class Definitions {
     }
 
     /** Returns a class file in which the given classes have other names. */
-    ClassFile rename(ClassFile file, Map<String, String> names) {
+    public ClassFile rename(ClassFile file, Map<String, String> names) {
         return names.entrySet().stream().allMatch(entry -> entry.getKey().equals(entry.getValue()))
                 ? file
                 : parse(file.renamed(names));
@@ -104,7 +108,7 @@ final class Definitions {
      *
      * @param others see {@link DefinedPath}
      */
-    Definition rewrite(ClassFile file, SortedMap<String, ClassFile> others, Kind kind) {
+    public Definition rewrite(ClassFile file, SortedMap<String, ClassFile> others, Kind kind) {
         List<Object> key = new ArrayList<>(List.of(file.digest, kind));
         others.values().forEach(other -> key.add(other.digest));
         Definition definition = rewritten.getIfPresent(key);
@@ -131,7 +135,7 @@ final class Definitions {
      *
      * @param index the number of such classes so far: in the shared loader, or else in the incarnation's own loaders
      */
-    byte[] staticsOf(Definition definition, Kind kind, int index) {
+    public byte[] staticsOf(Definition definition, Kind kind, int index) {
         int id = staticsId(kind == Kind.SHARED_LOADER ? sharedIds : ownIds, index);
         return GuestClasses.toBytes(StaticsGenerator.generate(definition.file().outline, id, definition.path()));
     }
@@ -164,7 +168,7 @@ final class Definitions {
             LoaderRewriter.prepareAtFirstUse(type);
         }
         EnumRewriter.rewriteUses(type, known);
-        boolean namesVariant = file.mentioned.stream().anyMatch(SharedDefinitions::isVariant);
+        boolean namesVariant = file.mentioned.stream().anyMatch(InjectedClasses::isVariant);
         type.methods.forEach(method -> link(method, known, namesVariant));
     }
 

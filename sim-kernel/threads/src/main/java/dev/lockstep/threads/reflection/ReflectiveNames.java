@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.reflection;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 

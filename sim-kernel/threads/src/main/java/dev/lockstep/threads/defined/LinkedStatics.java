@@ -1,4 +1,4 @@
-package dev.lockstep.threads.loader;
+package dev.lockstep.threads.defined;
 
 import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.GETSTATIC;
@@ -6,6 +6,8 @@ import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.lockstep.threads.loader.Bytecode;
+import dev.lockstep.threads.loader.StaticsGenerator;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -35,7 +37,7 @@ public final class LinkedStatics {
         return accessor(SETTERS.get(owner), owner, name, descriptor, false);
     }
 
-    static InsnList replacementOf(FieldInsnNode access) {
+    public static InsnList replacementOf(FieldInsnNode access) {
         boolean isRead = access.getOpcode() == GETSTATIC;
         InsnList code = Bytecode.list(
                 new LdcInsnNode(Type.getObjectType(access.owner)),
