@@ -245,8 +245,7 @@ final class Architecture {
                 .areNotEnums()
                 .and()
                 .doNotHaveModifier(JavaModifier.ABSTRACT)
-                .and(DescribedPredicate.describe(
-                        "are not sealed", (JavaClass type) -> !type.reflect().isSealed()))
+                .and(describe("are not sealed", type -> !type.reflect().isSealed()))
                 .and()
                 // libraries extend the JDK classes that these replace
                 .areNotAnnotatedWith(Replaces.class)

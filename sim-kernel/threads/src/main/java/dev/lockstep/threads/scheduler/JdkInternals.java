@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdkInternals {
     private static final List<Integer> SUPPORTED = List.of(17, 21, 25);
 
-    /** Is kept, because creating one generates a class. */
-    private static volatile MethodHandles.@Nullable Lookup privileged;
+    /** Is kept, because creating one generates a class. All such lookups are alike, so runs can share it. */
+    private static final AtomicReference<MethodHandles.@Nullable Lookup> PRIVILEGED = new AtomicReference<>();
 
     private JdkInternals() {}
 
@@ -71,10 +72,10 @@ public final class JdkInternals {
 
     /** Returns a lookup with access to JDK-internal members, obtained through the {@code jdk.unsupported} module. */
     public static MethodHandles.Lookup privilegedLookup() throws ReflectiveOperationException {
-        MethodHandles.Lookup lookup = privileged;
+        MethodHandles.Lookup lookup = PRIVILEGED.get();
         if (lookup == null) {
             lookup = newPrivilegedLookup();
-            privileged = lookup;
+            PRIVILEGED.set(lookup);
         }
         return lookup;
     }
