@@ -10,6 +10,7 @@ import java.util.zip.CRC32;
 public final class LaunchedServer {
     private LaunchedServer() {}
 
+    @SuppressWarnings("CatchAndPrintStackTrace") // as servers do
     public static void main(String[] arguments) throws Exception {
         System.out.println(System.getenv("NAME") + " " + System.getProperty("zone") + " "
                 + Runtime.getRuntime().availableProcessors());
