@@ -2,6 +2,7 @@ package dev.lockstep.hosting;
 
 import dev.lockstep.node.Internal;
 import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts for the CPU time that other threads, such as the carriers of simulated threads, spend on behalf of the
@@ -17,6 +18,13 @@ public final class DelegatedCpu {
     public interface Delegate {
         /** Returns the thread on whose behalf this one is currently working. */
         Thread principal();
+    }
+
+    /** The blocker of a thread that is parked while its delegates work. */
+    public interface Handoff {
+        /** Returns the thread that is working now, or null. May be called by any thread. */
+        @Nullable
+        Thread worker();
     }
 
     /** Attributes CPU time to the current thread. */

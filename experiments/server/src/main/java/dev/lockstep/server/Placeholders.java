@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
  */
 final class Placeholders {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\$\\{|\\$\\{([^}]*)}");
-    private static final Pattern JOINED = Pattern.compile("\\$\\[([^\\]]*\\$\\{each\\.[^\\]]*)]");
+
+    /** A list. Its text may contain pairs of brackets, as in {@code host[7800]}. */
+    private static final Pattern JOINED = Pattern.compile("\\$\\[((?:[^\\[\\]]++|\\[[^\\[\\]]*+])*+|[^\\]]*)]");
+
     private static final Pattern OF_EACH = Pattern.compile("(?<!\\$)\\$\\{each\\.");
 
     private final Map<String, String> values;
@@ -51,7 +54,9 @@ final class Placeholders {
     String expand(String option, String text) {
         String joined = JOINED.matcher(text)
                 .replaceAll(list -> Matcher.quoteReplacement(
-                        forEachServer(option, list.group(1), ",").replace("${", "$${")));
+                        list.group(1).contains("${each.")
+                                ? forEachServer(option, list.group(1), ",").replace("${", "$${")
+                                : list.group()));
         return List.of(joined.split("\n", -1)).stream()
                 .map(line -> OF_EACH.matcher(line).find()
                         ? forEachServer(option, line, "\n")

@@ -28,6 +28,8 @@ final class PlaceholdersTest {
     void joinsAListWithCommas() {
         assertThat(second.expand("files", "${id}=$[${each.id}@${each.host}:9093]"))
                 .isEqualTo("1=0@node-0:9093,1@node-1:9093");
+        assertThat(second.expand("files", "[$[${each.host}[7800]]] $[[${each.id}]:1]"))
+                .isEqualTo("[node-0[7800],node-1[7800]] [0]:1,[1]:1");
     }
 
     @Test

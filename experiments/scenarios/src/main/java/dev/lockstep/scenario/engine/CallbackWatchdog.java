@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.kernel.SimulationHooks;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -13,11 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * healthy run has no overhead.
  *
  * <p>A callback is charged for its CPU time and for the time that it is blocked. Neither advances while the machine is
- * suspended or a debugger has paused the run.
+ * suspended or a debugger has paused the run. While other threads work for the callback, it is charged for their CPU time instead of its wait,
+ * which would grow with the machine's load.
  */
 final class CallbackWatchdog implements AutoCloseable {
 
@@ -71,6 +76,11 @@ final class CallbackWatchdog implements AutoCloseable {
     private long cpuNanos;
     private long polledCpuNanos;
     private long waitedNanos;
+    private long delegatedNanos;
+
+    /** The CPU time of each thread that has worked for the current callback, when it was last seen, by thread id. */
+    private final Map<Long, Long> workerCpuNanos = new TreeMap<>();
+
     private int attempts;
     /** The stack frames that were common to all samples of the current callback, outermost first. */
     private @Nullable List<StackTraceElement> commonFrames;
@@ -161,23 +171,39 @@ final class CallbackWatchdog implements AutoCloseable {
             running = now;
             cpuNanos = cpuNow;
             waitedNanos = 0;
+            delegatedNanos = 0;
+            workerCpuNanos.clear();
             commonFrames = null;
         } else {
             List<StackTraceElement> frames = outermostFirst(thread.getStackTrace());
+            Thread worker =
+                    LockSupport.getBlocker(thread) instanceof DelegatedCpu.Handoff handoff ? handoff.worker() : null;
+            if (worker != null) {
+                chargeFor(worker);
+                frames.addAll(outermostFirst(worker.getStackTrace()));
+            }
             List<StackTraceElement> before = commonFrames == null ? frames : commonFrames;
             commonFrames = commonPrefix(before, frames);
             // a thread that waits for input is runnable, in a native method
             boolean awaitsInput = cpuNow == polledCpuNanos
                     && !frames.isEmpty()
                     && frames.get(frames.size() - 1).isNativeMethod();
-            boolean isWaiting = awaitsInput || thread.getState() != Thread.State.RUNNABLE;
+            boolean isWaiting = worker == null && (awaitsInput || thread.getState() != Thread.State.RUNNABLE);
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
-            if (cpuNow - cpuNanos + waitedNanos >= budgetNanos) {
+            if (cpuNow - cpuNanos + waitedNanos + delegatedNanos >= budgetNanos) {
                 abort(now, commonFrames);
             }
         }
         schedulePoll();
+    }
+
+    private void chargeFor(Thread worker) {
+        long nanos = THREADS.getThreadCpuTime(worker.getId());
+        Long before = workerCpuNanos.put(worker.getId(), nanos);
+        delegatedNanos += before == null ? 0 : Math.max(0, nanos - before);
+        // a worker that waits for input is runnable, and uses no CPU time
+        waitedNanos += before != null && before == nanos && worker.getState() == Thread.State.RUNNABLE ? pollNanos : 0;
     }
 
     private void abort(SimulationHooks.Running call, List<StackTraceElement> frames) {

@@ -69,7 +69,7 @@ class FailedCodeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BUSY, spin", "WAITING, await"})
+    @CsvSource({"BUSY, spin", "WAITING, await", "DELEGATING, spin"})
     void isStoppedWhenACallbackHasUsedItsBudgetUp(Bug bug, String method) {
         System.setProperty(CallbackWatchdog.PROPERTY, "200ms");
         try {

@@ -26,6 +26,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,7 +191,12 @@ public final class Substitutions {
         internalOwners(substitute).stream()
                 .filter(owner -> !owner.startsWith("java/lang/") || isInThisJdk(owner))
                 .forEach(owner -> types.put(owner, name));
-        for (Method method : substitute.getDeclaredMethods()) {
+        Method[] methods = substitute.getDeclaredMethods();
+        // the first match wins, so the order must not depend on the JVM
+        Arrays.sort(
+                methods,
+                Comparator.comparing(Method::getName).thenComparing(method -> Type.getMethodDescriptor(method)));
+        for (Method method : methods) {
             Replaces original = method.getAnnotation(Replaces.class);
             if (original != null && applies(original.since())) {
                 add(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Runs each simulated thread on a pooled platform thread, called a carrier. The carriers and the host pass a baton:
  * only its holder runs, and each handoff establishes a happens-before edge.
  */
-final class CarrierStacks implements Stacks {
+final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final Cleaner CLEANER =
             Cleaner.create(task -> new Thread(rootGroup(), task, "lockstep-carrier-cleaner"));
@@ -91,6 +91,11 @@ final class CarrierStacks implements Stacks {
     @Override
     public StackTraceElement[] stuckAt() {
         return stuckAt;
+    }
+
+    @Override
+    public @Nullable Thread worker() {
+        return baton;
     }
 
     /** Passes the baton to the carrier of a thread, or to the host. */

@@ -229,6 +229,9 @@ record Gap(Throwable thrown, String what, String remedy) {
     /** Returns the JDK's class that a copy or a substitute stands for, or else the class itself. */
     @SuppressWarnings("ReferenceEquality")
     static Class<?> originalOf(Class<?> type) {
+        if (type.isArray()) {
+            return originalOf(type.getComponentType()).arrayType();
+        }
         if (type.getName().startsWith(CallSites.COPY_PREFIX)) {
             Class<?> copied = load(
                     type.getName().substring(CallSites.COPY_PREFIX.length()), ClassLoader.getPlatformClassLoader());
