@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Content {
     static final int PAGE_BYTES = 4096;
 
-    private static final byte[] HOLE = new byte[PAGE_BYTES];
+    /** Spans several pages, so that a long hole is compared in few steps. */
+    private static final byte[] HOLE = new byte[16 * PAGE_BYTES];
 
     /** The allocated pages, keyed by start offset. */
     private final NavigableMap<Long, byte[]> pages = new TreeMap<>();
@@ -77,7 +78,7 @@ final class Content {
         long end = offset + zeros.capacity();
         for (long start : pages.subMap(offset - offset % PAGE_BYTES, end).keySet()) {
             long from = Math.max(start, offset);
-            zeros.position((int) (from - offset)).put(restOfPage(from, end));
+            zeros.position((int) (from - offset)).put(extentAt(from, end));
         }
         return zeros.clear();
     }
@@ -88,11 +89,17 @@ final class Content {
         return fill(offset, zeros);
     }
 
-    /** Returns the bytes from an offset to the end of its page, or to {@code end} if that comes first. They must not be modified. */
-    ByteBuffer restOfPage(long offset, long end) {
+    /**
+     * Returns the bytes from an offset to a page boundary, or to {@code end} if that comes first. Only in a hole do they span several
+     * pages. They must not be modified.
+     */
+    ByteBuffer extentAt(long offset, long end) {
         int inPage = (int) (offset % PAGE_BYTES);
-        return ByteBuffer.wrap(pages.getOrDefault(offset - inPage, HOLE))
-                .slice(inPage, (int) Math.min(PAGE_BYTES - inPage, end - offset));
+        long start = offset - inPage;
+        Map.Entry<Long, byte[]> next = pages.ceilingEntry(start);
+        byte[] bytes = next != null && next.getKey() == start ? next.getValue() : HOLE;
+        long limit = next != null && next.getKey() > start ? Math.min(end, next.getKey()) : end;
+        return ByteBuffer.wrap(bytes).slice(inPage, (int) Math.min(bytes.length - inPage, limit - offset));
     }
 
     void write(long offset, Block data) {

@@ -51,7 +51,7 @@ final class SharedMapping {
         List<WriteFile> stores = new ArrayList<>();
         long end = Math.min(offset + memory.capacity(), Math.min(to, inode.content.size()));
         for (long at = Math.max(from, offset); at < end; ) {
-            ByteBuffer stored = inode.content.restOfPage(at, end);
+            ByteBuffer stored = inode.content.extentAt(at, end);
             ByteBuffer mapped = memory.slice((int) (at - offset), stored.remaining());
             int first = mapped.mismatch(stored);
             if (first < 0) {
