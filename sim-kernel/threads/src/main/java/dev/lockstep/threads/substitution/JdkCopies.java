@@ -151,12 +151,17 @@ public final class JdkCopies {
         return contain(name, RuntimeRevision.LATEST);
     }
 
-    /** Returns the library that contains the class with this internal name, or null if there is none. */
-    public static @Nullable Library libraryOf(String name) {
-        if (name.startsWith("java")
+    /** Returns false if no class with this internal name can have a copy or a substitute. */
+    public static boolean hasJdkPrefix(String name) {
+        return name.startsWith("java")
                 || name.startsWith("sun/")
                 || name.startsWith("jdk/")
-                || name.startsWith("com/sun/")) {
+                || name.startsWith("com/sun/");
+    }
+
+    /** Returns the library that contains the class with this internal name, or null if there is none. */
+    public static @Nullable Library libraryOf(String name) {
+        if (hasJdkPrefix(name)) {
             for (Library library : LIBRARIES) {
                 if (library.contains(name)) {
                     return library;
