@@ -38,7 +38,9 @@ final class Bytecode {
 
     static InsnList list(AbstractInsnNode... instructions) {
         InsnList list = new InsnList();
-        Arrays.stream(instructions).forEach(list::add);
+        for (AbstractInsnNode instruction : instructions) {
+            list.add(instruction);
+        }
         return list;
     }
 

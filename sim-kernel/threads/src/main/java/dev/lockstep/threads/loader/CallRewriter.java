@@ -29,9 +29,12 @@ import dev.lockstep.threads.jdk.Logging;
 import dev.lockstep.threads.jdk.StandardStreams;
 import dev.lockstep.threads.scheduler.CallSites;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -49,6 +52,13 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** Redirects the calls in one class to their substitutes, and rejects calls that cannot be simulated. */
 final class CallRewriter {
+    private static final ClassValue<Set<String>> METHOD_NAMES = new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> type) {
+            return Arrays.stream(type.getDeclaredMethods()).map(Method::getName).collect(Collectors.toSet());
+        }
+    };
+
     private final ClassNode type;
     private final ClassPath path;
 
@@ -129,8 +139,7 @@ final class CallRewriter {
     }
 
     private static boolean overrides(Class<?> substitute, MethodInsnNode call) {
-        return Arrays.stream(substitute.getDeclaredMethods())
-                .anyMatch(method -> method.getName().equals(call.name));
+        return METHOD_NAMES.get(substitute).contains(call.name);
     }
 
     private @Nullable String rejectionOf(String owner, MethodInsnNode call) {

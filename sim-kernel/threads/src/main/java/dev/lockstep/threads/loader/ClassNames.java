@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.substitution.JdkCopies;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -24,8 +25,12 @@ final class ClassNames {
      * Classes whose copy extends the original, so that it can be passed to the JDK. The copies order their entries by
      * deterministic hashes.
      */
-    private static final Pattern SUBCLASSED =
-            Pattern.compile("java/util/(HashMap|HashSet|Hashtable|IdentityHashMap|WeakHashMap)");
+    private static final Set<String> SUBCLASSED = Set.of(
+            "java/util/HashMap",
+            "java/util/HashSet",
+            "java/util/Hashtable",
+            "java/util/IdentityHashMap",
+            "java/util/WeakHashMap");
 
     /** The classes that implement those hash tables, including nested classes. */
     private static final Pattern HASH_TABLES = Pattern.compile("java/util/(\\w*HashMap|HashSet|Hashtable)(\\$.*)?");
@@ -59,7 +64,7 @@ final class ClassNames {
     }
 
     static boolean isSubclassed(String name) {
-        return name.startsWith("java/util/") && SUBCLASSED.matcher(name).matches();
+        return SUBCLASSED.contains(name);
     }
 
     static boolean isPartOfHashTable(String name) {

@@ -26,6 +26,7 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Reads guest classes with their types renamed, and resolves their hierarchy without loading them. Thread-safe. */
 class ClassPath {
@@ -107,9 +108,12 @@ class ClassPath {
     /** Returns a guest class without its code, or null if there is no such guest class. */
     @Nullable
     ClassNode outline(String name) {
-        return outlines.computeIfAbsent(
-                        name, key -> Optional.ofNullable(read(key, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG)))
-                .orElse(null);
+        Optional<ClassNode> outline = outlines.get(name);
+        if (outline == null) {
+            outline = outlines.computeIfAbsent(
+                    name, key -> Optional.ofNullable(read(key, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG)));
+        }
+        return outline.orElse(null);
     }
 
     /** Returns whether each incarnation has its own copy of the class's static fields. */
@@ -168,10 +172,14 @@ class ClassPath {
     @Nullable
     String holderOf(String owner, String field) {
         ClassNode declarer = declarerOf(owner, field);
-        boolean isMoved = declarer != null
-                && hasOwnStatics(declarer.name)
-                && declarer.fields.stream().anyMatch(candidate -> candidate.name.equals(field) && isMoved(candidate));
-        return isMoved && declarer != null ? declarer.name : null;
+        if (declarer != null && hasOwnStatics(declarer.name)) {
+            for (FieldNode candidate : declarer.fields) {
+                if (candidate.name.equals(field) && isMoved(candidate)) {
+                    return declarer.name;
+                }
+            }
+        }
+        return null;
     }
 
     static boolean isMoved(FieldNode field) {
@@ -228,7 +236,12 @@ class ClassPath {
     }
 
     static boolean declares(ClassNode type, String name, String descriptor) {
-        return type.methods.stream().anyMatch(method -> method.name.equals(name) && method.desc.equals(descriptor));
+        for (MethodNode method : type.methods) {
+            if (method.name.equals(name) && method.desc.equals(descriptor)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable ClassNode declarerOf(String owner, String field) {

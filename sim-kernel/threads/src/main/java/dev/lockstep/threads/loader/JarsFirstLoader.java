@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class JarsFirstLoader extends ClassLoader {
     private static final ClassLoader LOCKSTEP = JarsFirstLoader.class.getClassLoader();
+    private static final Set<String> MODULE_PACKAGES = ModuleLayer.boot().modules().stream()
+            .flatMap(module -> module.getPackages().stream())
+            .collect(Collectors.toSet());
 
     private final List<Path> jarPaths;
     private final URLClassLoader jars;
@@ -95,7 +98,7 @@ final class JarsFirstLoader extends ClassLoader {
     /** Bypasses the JVM's cache of open jars, which never shrinks and would serve the old contents of a rebuilt jar. */
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
-        URL url = getResource(name);
+        URL url = isClassOutsideJdk(name) ? findResource(name) : getResource(name);
         if (url == null) {
             return null;
         }
@@ -108,6 +111,14 @@ final class JarsFirstLoader extends ClassLoader {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + url, e);
         }
+    }
+
+    /** The JDK would search each of its modules for a class in a package that none of them has. */
+    private static boolean isClassOutsideJdk(String name) {
+        int slash = name.lastIndexOf('/');
+        return slash > 0
+                && name.endsWith(".class")
+                && !MODULE_PACKAGES.contains(name.substring(0, slash).replace('/', '.'));
     }
 
     private InputStream open(JarURLConnection connection) throws IOException {

@@ -6,11 +6,12 @@ import dev.lockstep.threads.scheduler.Monitors;
 import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.util.AbstractCollection;
 import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Vector;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +70,7 @@ public final class JdkMonitors {
 
     private static boolean isCommon(Object receiver) {
         return receiver instanceof AbstractMap
-                || receiver instanceof ArrayList
-                || receiver instanceof AbstractSet
+                || (receiver instanceof AbstractCollection && !(receiver instanceof Vector))
                 || receiver instanceof String;
     }
 

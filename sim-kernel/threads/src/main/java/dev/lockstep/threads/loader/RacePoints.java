@@ -8,6 +8,10 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 
 import dev.lockstep.threads.scheduler.GuestThread;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -29,20 +33,21 @@ final class RacePoints {
     /** Longer methods are generated code, which could outgrow the JVM's limit of 64 KB. */
     static final int MAX_INSTRUCTIONS = 6_000;
 
-    private static final Pattern THREAD_SAFE =
-            Pattern.compile("java/lang/StringBuffer|java/util/(Vector|Stack|Hashtable"
+    private static final Predicate<String> THREAD_SAFE =
+            cachedMatcher("java/lang/StringBuffer|java/util/(Vector|Stack|Hashtable"
                     + "|concurrent/(?!locks/|TimeUnit|ThreadLocalRandom|ThreadFactory|Callable|Flow|\\w+Exception).*)");
 
-    private static final Pattern COLLECTION_INTERFACES = Pattern.compile(
+    private static final Predicate<String> COLLECTION_INTERFACES = cachedMatcher(
             "java/lang/Iterable|java/util/(Collection|List|Queue|Deque|Iterator|(Sorted|Navigable|Sequenced)?(Map|Set))");
 
     /** The methods of {@code VarHandle} and {@code Unsafe} that are atomic or ordered. */
     private static final Pattern ORDERED_ACCESS = Pattern.compile(
             "(weakC|c)ompareAnd.*|getAnd.*|putOrdered.*|(get|set|put).*(Volatile|Acquire|Release|Opaque)");
 
-    private static final Pattern PUBLISHING = Pattern.compile("(put|add|offer|push|set|lazySet|compute|merge|replace"
-            + "|compareAnd|weakCompareAnd|getAnd|complete|cancel|countDown|release|execute|submit|schedule).*"
-            + "|.*(AndGet|Async)|iterator");
+    private static final Predicate<String> PUBLISHING =
+            cachedMatcher("(put|add|offer|push|set|lazySet|compute|merge|replace"
+                    + "|compareAnd|weakCompareAnd|getAnd|complete|cancel|countDown|release|execute|submit|schedule).*"
+                    + "|.*(AndGet|Async)|iterator");
 
     private static final String THREAD = Type.getInternalName(GuestThread.class);
 
@@ -81,14 +86,15 @@ final class RacePoints {
     }
 
     private void insertAt(MethodInsnNode call, String owner) {
+        boolean isJdk = owner.startsWith("java/");
         if (call.getOpcode() == INVOKESTATIC) {
             if ((owner.endsWith("/CompletableFuture") && call.name.endsWith("Async"))
                     || (owner.endsWith("LockSupport") && call.name.equals("unpark"))) {
                 code.insert(call, point());
             }
-        } else if (THREAD_SAFE.matcher(owner).matches() || isOrderedAccess(owner, call)) {
+        } else if ((isJdk && THREAD_SAFE.test(owner)) || isOrderedAccess(owner, call)) {
             surround(call, isPublishing(call));
-        } else if (COLLECTION_INTERFACES.matcher(owner).matches() && !call.name.equals("hasNext")) {
+        } else if (isJdk && COLLECTION_INTERFACES.test(owner) && !call.name.equals("hasNext")) {
             surroundIfThreadSafe(call);
         } else if ((owner.contains("concurrent/locks/") && call.name.startsWith("unlock"))
                 || (owner.equals(THREAD) && (call.name.equals("start") || call.name.equals("interrupt")))) {
@@ -116,7 +122,7 @@ final class RacePoints {
     }
 
     private static boolean isPublishing(MethodInsnNode call) {
-        return PUBLISHING.matcher(call.name).matches();
+        return PUBLISHING.test(call.name);
     }
 
     private static boolean isOrderedAccess(String owner, MethodInsnNode call) {
@@ -147,6 +153,13 @@ final class RacePoints {
             }
         }
         return isVolatile(path, type.superName, name);
+    }
+
+    /** Returns a test for names of the JDK, which recur at many call sites. */
+    private static Predicate<String> cachedMatcher(String regex) {
+        Function<String, Boolean> matches = Pattern.compile(regex).asMatchPredicate()::test;
+        Map<String, Boolean> known = new ConcurrentHashMap<>();
+        return name -> known.computeIfAbsent(name, matches);
     }
 
     private static MethodInsnNode point() {

@@ -38,7 +38,9 @@ final class SchedulingRewriter {
     }
 
     void rewrite() {
-        guardHandlers();
+        if (!method.tryCatchBlocks.isEmpty()) {
+            guardHandlers();
+        }
         Set<LabelNode> passed = new HashSet<>();
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof LabelNode label) {
@@ -60,8 +62,10 @@ final class SchedulingRewriter {
     }
 
     private static boolean isLocking(MethodInsnNode call) {
-        boolean returnsLock = Type.getReturnType(call.desc).getSort() == Type.OBJECT;
-        return call.owner.contains("concurrent/locks/") && LOCKING.contains(call.name) && !returnsLock;
+        // readLock and writeLock may only return the lock
+        return LOCKING.contains(call.name)
+                && call.owner.contains("concurrent/locks/")
+                && Type.getReturnType(call.desc).getSort() != Type.OBJECT;
     }
 
     /** Returns a preemption point, or no code in the JDK's classes, which are not under test. */

@@ -37,6 +37,9 @@ final class Substitutions {
     private final Map<String, List<Redirect>> redirects = new HashMap<>();
     private final Map<Method, String> descriptors = new ConcurrentHashMap<>();
 
+    /** The results of {@link #typeFor} for the names that may be the JDK's. */
+    private final Map<String, String> knownTypes = new ConcurrentHashMap<>();
+
     /**
      * A static method that replaces a method of {@code owner}.
      *
@@ -103,6 +106,14 @@ final class Substitutions {
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */
     String typeFor(String name) {
+        if (!JdkCopies.hasJdkPrefix(name)) {
+            return name;
+        }
+        String known = knownTypes.get(name);
+        return known != null ? known : knownTypes.computeIfAbsent(name, this::findType);
+    }
+
+    private String findType(String name) {
         if (JdkCopies.contain(name, revision)) {
             return ClassNames.COPY_PREFIX + name;
         }
@@ -137,6 +148,34 @@ final class Substitutions {
                         ? ClassNames.COPY_PREFIX + name
                         : typeFor(name);
             }
+
+            @Override
+            public String mapType(String name) {
+                return name == null || name.startsWith("[") ? super.mapType(name) : map(name);
+            }
+
+            @Override
+            public String mapDesc(String descriptor) {
+                return renamesAnyIn(descriptor) ? super.mapDesc(descriptor) : descriptor;
+            }
+
+            @Override
+            public String mapMethodDesc(String descriptor) {
+                return renamesAnyIn(descriptor) ? super.mapMethodDesc(descriptor) : descriptor;
+            }
+
+            /** Most descriptors stay as they are, and this test costs less than rebuilding them. */
+            private boolean renamesAnyIn(String descriptor) {
+                for (int start = descriptor.indexOf('L'); start >= 0; ) {
+                    int end = descriptor.indexOf(';', start);
+                    String name = descriptor.substring(start + 1, end);
+                    if (!map(name).equals(name)) {
+                        return true;
+                    }
+                    start = descriptor.indexOf('L', end);
+                }
+                return false;
+            }
         };
     }
 
@@ -158,8 +197,13 @@ final class Substitutions {
      */
     @Nullable
     Redirect redirectFor(String name, String descriptor, boolean isStatic, Predicate<String> inheritsFrom) {
-        for (Redirect redirect : redirects.getOrDefault(name, List.of())) {
-            if (redirect.accepts(isStatic, Type.getArgumentTypes(descriptor)) && inheritsFrom.test(redirect.owner)) {
+        List<Redirect> namesakes = redirects.get(name);
+        if (namesakes == null) {
+            return null;
+        }
+        Type[] arguments = Type.getArgumentTypes(descriptor);
+        for (Redirect redirect : namesakes) {
+            if (redirect.accepts(isStatic, arguments) && inheritsFrom.test(redirect.owner)) {
                 return redirect;
             }
         }
