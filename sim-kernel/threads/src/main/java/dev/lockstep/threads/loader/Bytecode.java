@@ -43,7 +43,9 @@ public final class Bytecode {
 
     public static InsnList list(AbstractInsnNode... instructions) {
         InsnList list = new InsnList();
-        Arrays.stream(instructions).forEach(list::add);
+        for (AbstractInsnNode instruction : instructions) {
+            list.add(instruction);
+        }
         return list;
     }
 
