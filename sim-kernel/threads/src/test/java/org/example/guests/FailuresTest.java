@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.sun.nio.sctp.SctpChannel;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
@@ -18,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.logging.SocketHandler;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,9 +197,9 @@ class FailuresTest {
 
         void misbehave() throws Exception {
             switch (how) {
-                case "socket" -> SctpChannel.open().close();
-                case "channel" -> ((Callable<?>) SctpChannel::open).call();
-                case "reflection" -> SctpChannel.class.getMethod("open").invoke(null);
+                case "socket" -> new SocketHandler().close();
+                case "channel" -> ((Callable<?>) SocketHandler::new).call();
+                case "reflection" -> SocketHandler.class.getConstructor().newInstance();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "missing" -> Thread.currentThread().getThreadGroup().list();
                 case "loop" -> {
@@ -219,9 +219,9 @@ class FailuresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "socket, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
-        "channel, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
-        "reflection, opens a socket that is not simulated (com.sun.nio.sctp.SctpChannel.open)",
+        "socket, opens a socket that is not simulated (new java.util.logging.SocketHandler)",
+        "channel, opens a socket that is not simulated (new java.util.logging.SocketHandler)",
+        "reflection, opens a socket that is not simulated (new java.util.logging.SocketHandler)",
         "threads, has more than 5000 threads",
         "missing, does not implement 'void ThreadGroup.list()'"
     })

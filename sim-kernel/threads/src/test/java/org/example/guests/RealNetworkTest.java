@@ -120,18 +120,21 @@ class RealNetworkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "unix, the family UNIX",
-        "proxy, through a proxy",
-        "urlContent, URL.getContent",
-        "rmi, LocateRegistry.getRegistry",
-        "rmiFactory, RMISocketFactory.createSocket",
-        "logging, SocketHandler"
-    })
+    @CsvSource({"proxy, through a proxy", "urlContent, URL.getContent", "logging, SocketHandler"})
     void anyOtherSocketIsRejectedWithItsCallSite(String how, String call) {
         assertThatThrownBy(() -> connect(how))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContainingAll("it opens a", call, "Connects.open(RealNetworkTest.java:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "unix, java.lang.UnsupportedOperationException",
+        "rmi, java.rmi.RemoteException",
+        "rmiFactory, java.io.IOException"
+    })
+    void aSocketThatServersProbeFails(String how, String exception) {
+        assertThat(connect(how).said).singleElement().asString().startsWith(exception + ": Not simulated");
     }
 
     @Test

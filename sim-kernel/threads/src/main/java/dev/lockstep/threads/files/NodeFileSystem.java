@@ -1,6 +1,6 @@
 package dev.lockstep.threads.files;
 
-import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.GapTracker;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -90,7 +90,8 @@ final class NodeFileSystem extends FileSystem {
 
     @Override
     public UserPrincipalLookupService getUserPrincipalLookupService() {
-        throw Incarnation.current().reject("it looks up users (FileSystem.getUserPrincipalLookupService)");
+        throw GapTracker.refuse(
+                UnsupportedOperationException::new, "it looks up users (FileSystem.getUserPrincipalLookupService)");
     }
 
     @Override

@@ -10,7 +10,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.GapTracker;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,7 +104,8 @@ final class OpenFile {
         }
         for (OpenOption option : options) {
             if (!(option instanceof StandardOpenOption || option instanceof LinkOption)) {
-                throw Incarnation.current().reject("it opens a file with the option " + option);
+                throw GapTracker.refuse(
+                        UnsupportedOperationException::new, "it opens a file with the option " + option);
             }
         }
     }

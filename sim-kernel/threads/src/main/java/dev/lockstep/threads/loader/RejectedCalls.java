@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,20 @@ public final class RejectedCalls {
         return VERDICTS.computeIfAbsent(
                         new Call(owner, name, descriptor, settings.hasCompleteJdk()),
                         call -> Optional.ofNullable(match(call)))
+                .orElse(null);
+    }
+
+    /** Returns what a rejected call throws, or null if it ends the run. */
+    public static @Nullable Refusal refusalOf(String owner, String name, String descriptor, LoadSettings settings) {
+        if (!settings.hasCompleteJdk()) {
+            return null;
+        }
+        String signature = MemberPattern.signature(owner, name, descriptor);
+        return RULES.stream()
+                .flatMap(rule -> rule.refusals.entrySet().stream())
+                .filter(entry -> entry.getKey().matches(signature))
+                .map(Map.Entry::getValue)
+                .findFirst()
                 .orElse(null);
     }
 
@@ -89,6 +104,7 @@ public final class RejectedCalls {
         private final List<MemberPattern> always = new ArrayList<>();
         private final List<MemberPattern> added = new ArrayList<>();
         private final List<MemberPattern> exempt = new ArrayList<>();
+        private final Map<MemberPattern, Refusal> refusals = new LinkedHashMap<>();
 
         Rule(String activity, String remedy) {
             this.activity = activity;
@@ -97,7 +113,14 @@ public final class RejectedCalls {
 
         void add(String line) {
             switch (line.charAt(0)) {
-                case '+' -> added.add(new MemberPattern(line.substring(2)));
+                case '+' -> {
+                    String[] columns = line.substring(2).split(" -> ", 2);
+                    MemberPattern pattern = new MemberPattern(columns[0]);
+                    added.add(pattern);
+                    if (columns.length > 1) {
+                        refusals.put(pattern, Refusal.valueOf(columns[1]));
+                    }
+                }
                 case '-' -> exempt.add(new MemberPattern(line.substring(2)));
                 default -> always.add(new MemberPattern(line));
             }

@@ -2,7 +2,8 @@ package dev.lockstep.threads.management;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
-import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.GapTracker;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +118,9 @@ public final class VmOptions extends PlatformBean implements HotSpotDiagnosticMX
     }
 
     @Override
-    public void dumpHeap(String file, boolean onlyLive) {
-        throw Incarnation.current()
-                .reject(
-                        "it dumps the heap (com.sun.management.HotSpotDiagnosticMXBean.dumpHeap); turn its heap dumps off");
+    public void dumpHeap(String file, boolean onlyLive) throws IOException {
+        throw GapTracker.refuse(
+                IOException::new,
+                "it dumps the heap (com.sun.management.HotSpotDiagnosticMXBean.dumpHeap); turn its heap dumps off");
     }
 }

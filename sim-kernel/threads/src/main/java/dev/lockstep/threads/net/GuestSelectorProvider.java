@@ -1,6 +1,7 @@
 package dev.lockstep.threads.net;
 
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.IOException;
 import java.net.ProtocolFamily;
@@ -73,7 +74,8 @@ final class GuestSelectorProvider extends SelectorProvider {
     private static void requireInternet(ProtocolFamily family) {
         Objects.requireNonNull(family);
         if (family != StandardProtocolFamily.INET && family != StandardProtocolFamily.INET6) {
-            throw Incarnation.current().reject("it opens a socket of the family " + family.name());
+            throw GapTracker.refuse(
+                    UnsupportedOperationException::new, "it opens a socket of the family " + family.name());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.net.guest.AsyncProvider;
 import dev.lockstep.threads.security.Tls;
 import dev.lockstep.threads.substitution.Replaces;
@@ -67,6 +68,21 @@ public final class Sockets {
         } catch (SocketTimeoutException | NoRouteToHostException e) {
             return false;
         }
+    }
+
+    /** Every node is one hop away, so the time to live has no effect. */
+    @Replaces(value = InetAddress.class, since = RuntimeFeature.COMPLETE_JDK)
+    public static boolean isReachable(
+            InetAddress address, @Nullable GuestNetworkInterface through, int timeToLive, int timeoutMillis)
+            throws IOException {
+        if (timeToLive < 0 || timeoutMillis < 0) {
+            throw new IllegalArgumentException((timeToLive < 0 ? "ttl" : "timeout") + " can't be negative");
+        }
+        boolean hasRoute = through == null
+                || !through.isLoopback()
+                || address.isLoopbackAddress()
+                || GuestNetworkInterface.getByInetAddress(address) != null;
+        return hasRoute && isReachable(address, timeoutMillis);
     }
 
     @Replaces(value = SocketFactory.class, delegates = true)

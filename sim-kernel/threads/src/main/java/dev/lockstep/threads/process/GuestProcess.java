@@ -19,6 +19,7 @@ public final class GuestProcess {
     public static final List<Class<?>> SUBSTITUTES = List.of(
             ProcessHandles.class,
             OtherPrograms.class,
+            AbsentFeatures.class,
             Signals.class,
             ParallelArrays.class,
             Localization.class,

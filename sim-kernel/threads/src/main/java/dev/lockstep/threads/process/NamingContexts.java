@@ -5,6 +5,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import com.google.common.base.Splitter;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.jdk.Urls;
+import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import javax.naming.spi.ObjectFactory;
 import javax.naming.spi.ObjectFactoryBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** JNDI with the providers on the guest's class path. The JDK's own providers reach the network, and are rejected. */
+/** JNDI with the providers on the guest's class path. The JDK's own providers reach the network, and appear to be absent. */
 @SuppressWarnings("BanJNDI") // the lookups are the guest's own
 public final class NamingContexts {
     private static final Set<String> SCHEMES_OF_JDK = Set.of("dns", "ldap", "ldaps", "rmi");
@@ -87,7 +88,7 @@ public final class NamingContexts {
         }
         try {
             if (Plugins.isOfJdk(name)) {
-                throw reject(name);
+                throw refuse(name);
             }
             return Plugins.create(name, InitialContextFactory.class).getInitialContext(environment);
         } catch (ReflectiveOperationException e) {
@@ -108,7 +109,7 @@ public final class NamingContexts {
             }
         }
         if (SCHEMES_OF_JDK.contains(scheme)) {
-            throw reject("a name that begins with " + scheme + ":");
+            throw refuse("a name that begins with " + scheme + ":");
         }
         return null;
     }
@@ -167,11 +168,11 @@ public final class NamingContexts {
                 : List.of();
     }
 
-    private static Error reject(String provider) {
-        return Incarnation.current()
-                .reject(
-                        "it uses a naming provider of the JDK that opens real sockets (javax.naming.InitialContext with "
-                                + provider + "); configure it without that directory");
+    private static NamingException refuse(String provider) {
+        return GapTracker.refuse(
+                NoInitialContextException::new,
+                "it uses a naming provider of the JDK that opens real sockets (javax.naming.InitialContext with "
+                        + provider + "); configure it without that directory");
     }
 
     /** Completes an environment from the system properties and from each {@code jndi.properties}. */

@@ -1,10 +1,13 @@
 package dev.lockstep.threads.reflection;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ObjectArrays;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.defined.DefinedClasses;
 import dev.lockstep.threads.loader.ClassRewriter;
 import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.loader.LoadSettings;
+import dev.lockstep.threads.loader.Refusal;
 import dev.lockstep.threads.loader.RejectedCalls;
 import dev.lockstep.threads.loader.Substitutions;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -14,10 +17,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
@@ -99,7 +104,12 @@ public final class ReflectiveCalls {
                         Incarnation.current().revision())) {
             for (Constructor<?> constructor : type.getConstructors()) {
                 if (constructor.getParameterCount() == 0) {
-                    return constructorFor(constructor).getDeclaringClass();
+                    try {
+                        return constructorFor(constructor).getDeclaringClass();
+                    } catch (InvocationTargetException refused) {
+                        Throwables.throwIfUnchecked(Objects.requireNonNull(refused.getCause()));
+                        throw refused;
+                    }
                 }
             }
         }
@@ -114,8 +124,14 @@ public final class ReflectiveCalls {
         } catch (IllegalArgumentException | LinkageError notReflectable) {
             return handle;
         }
-        Executable substitute =
-                member instanceof Method method ? methodFor(method) : constructorFor((Constructor<?>) member);
+        Executable substitute;
+        try {
+            substitute = member instanceof Method method ? methodFor(method) : constructorFor((Constructor<?>) member);
+        } catch (InvocationTargetException refused) {
+            MethodHandle throwing = MethodHandles.throwException(handle.type().returnType(), Throwable.class)
+                    .bindTo(refused.getCause());
+            return MethodHandles.dropArguments(throwing, 0, handle.type().parameterList());
+        }
         if (substitute.equals(member)) {
             return handle;
         }
@@ -139,18 +155,22 @@ public final class ReflectiveCalls {
                                 owner::equals);
     }
 
-    private static void requireAllowed(Executable member, String name, String descriptor) {
-        Class<?> owner = member.getDeclaringClass();
-        String rejection = owner.getModule().isNamed()
-                ? RejectedCalls.describe(
-                        Type.getInternalName(owner),
-                        name,
-                        descriptor,
-                        GuestLoader.currentPath().settings())
-                : null;
-        if (rejection != null) {
+    private static void requireAllowed(Executable member, String name, String descriptor)
+            throws InvocationTargetException {
+        if (!member.getDeclaringClass().getModule().isNamed()) {
+            return;
+        }
+        String owner = Type.getInternalName(member.getDeclaringClass());
+        LoadSettings settings = GuestLoader.currentPath().settings();
+        String rejection = RejectedCalls.describe(owner, name, descriptor, settings);
+        if (rejection == null) {
+            return;
+        }
+        Refusal refusal = RejectedCalls.refusalOf(owner, name, descriptor, settings);
+        if (refusal == null) {
             throw Incarnation.current().reject(rejection);
         }
+        throw new InvocationTargetException(refusal.of(rejection));
     }
 
     private static <T extends Executable> T[] sorted(T[] members) {

@@ -89,7 +89,7 @@ record Gap(Throwable thrown, String what, String remedy) {
     /** Returns one line with the operation, its call site and the remedy. */
     String describe() {
         String site = CallSites.innermostMethod(CallSites.fromGuestCall(thrown.getStackTrace()));
-        return what + (site.equals(CallSites.UNKNOWN) ? "" : ", in " + site) + ". " + remedy;
+        return what + (site.equals(CallSites.UNKNOWN) ? "" : ", in " + site) + (remedy.isEmpty() ? "." : ". " + remedy);
     }
 
     private static @Nullable PackageAccess missingAccess(String message, ClassLoader loader) {

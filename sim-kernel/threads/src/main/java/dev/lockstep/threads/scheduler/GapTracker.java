@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ public final class GapTracker {
     private static final int MESSAGE_PREFIX = 80;
     private static final String RUNTIME = "dev.lockstep.threads.";
     private static final Pattern NATIVE_WORDS = Pattern.compile("(?i:native (librar|code))|\\bJN[AI]\\b");
+    private static final Pattern REMEDY = Pattern.compile("(; | \\[remedy: ).*");
     private static final Comparator<Seen> BY_PROMINENCE = Comparator.comparing(gap -> gap.prominence);
 
     private final Incarnation incarnation;
@@ -156,6 +158,24 @@ public final class GapTracker {
             gaps.marks.put(thrown, new Mark(what, remedy));
         }
         return thrown;
+    }
+
+    /**
+     * Returns a {@linkplain #mark marked} exception for a feature that a real machine may lack too. Where gaps are not
+     * tracked, as in older revisions, ends the run instead.
+     *
+     * @param failure creates the exception from its message
+     * @param what as for {@link Incarnation#reject}
+     */
+    public static <T extends Throwable> T refuse(Function<String, T> failure, String what) {
+        Incarnation incarnation = Incarnation.current();
+        if (incarnation.gaps == null) {
+            throw incarnation.reject(what);
+        }
+        // a run must not depend on the wording of a remedy
+        String operation = REMEDY.matcher(what).replaceFirst("");
+        return mark(
+                failure.apply("Not simulated: " + operation), what, operation.equals(what) ? Gap.RUNTIME_REMEDY : "");
     }
 
     /** {@linkplain #mark Marks} the failed lookup of a field if only the substitute for a class of the JDK lacks it. */

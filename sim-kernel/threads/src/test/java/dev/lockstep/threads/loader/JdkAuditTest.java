@@ -47,7 +47,7 @@ class JdkAuditTest {
         unusedRejections = RejectedCalls.lines().stream()
                 .filter(line -> line.startsWith(" ") && (!line.contains("@") || line.endsWith("@" + JDK)))
                 .filter(line -> !audit.hasMember(
-                        new MemberPattern(line.replaceAll("^ +([+-] )?| @.*", "")), line.contains("+ ")))
+                        new MemberPattern(line.replaceAll("^ +([+-] )?| (@|->).*", "")), line.contains("+ ")))
                 .toList();
         System.out.println("JDK " + JDK + ": " + audit.scope() + "\n" + counts());
         String report = System.getProperty("audit.report");

@@ -57,7 +57,8 @@ final class RewriterProbe {
             }
             isKept |= instruction instanceof FieldInsnNode field && field.owner.equals(owner.name);
         }
-        boolean isRejected = calls.stream().anyMatch(call -> call.owner.equals(HOOKS) && call.name.equals("reject"));
+        boolean isRejected =
+                calls.stream().anyMatch(call -> call.owner.equals(HOOKS) && call.name.matches("reject|refuse"));
         return isOverridden(owner, member)
                 ? new Treatment(isRejected, false, List.of())
                 : new Treatment(isRejected, isKept, calls);
