@@ -124,9 +124,20 @@ final class CallRewriter {
         if (adapted == null && rejection == null) {
             return InternalCalls.checked(type.name, declarer, call, path.settings());
         }
-        return rejection == null
-                ? adapted
-                : Bytecode.list(new LdcInsnNode(rejection), Bytecode.call(Hooks.class, "reject"), Bytecode.copy(call));
+        return rejection == null ? adapted : rejected(owner, call, rejection);
+    }
+
+    /** The hook always throws. The call remains only to keep the operand stack valid. */
+    private InsnList rejected(String owner, MethodInsnNode call, String rejection) {
+        Refusal refusal = RejectedCalls.refusalOf(owner, call.name, call.desc, path.settings());
+        InsnList code = Bytecode.list(
+                new LdcInsnNode(rejection),
+                Bytecode.call(Hooks.class, refusal == null ? "reject" : "refuse"),
+                Bytecode.copy(call));
+        if (refusal != null) {
+            code.insert(new LdcInsnNode(refusal.name()));
+        }
+        return code;
     }
 
     private static boolean overrides(Class<?> substitute, MethodInsnNode call) {

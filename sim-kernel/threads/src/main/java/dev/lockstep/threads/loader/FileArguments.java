@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.files.GuestFileInputStream;
 import dev.lockstep.threads.files.GuestFileOutputStream;
+import dev.lockstep.threads.files.MappedSegments;
 import dev.lockstep.threads.files.NodeUrls;
 import dev.lockstep.threads.files.XmlFiles;
 import dev.lockstep.threads.jdk.SystemProperties;
@@ -18,12 +19,14 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites the JDK constructors that open a file into those that take a stream or a URL. */
 public final class FileArguments {
     private static final String FILE = "(Ljava/io/File;";
     private static final String NAME = "(Ljava/lang/String;";
+    private static final String SEGMENT = "java/lang/foreign/MemorySegment";
 
     private FileArguments() {}
 
@@ -32,6 +35,12 @@ public final class FileArguments {
         if (owner.startsWith("javax/xml/") || owner.startsWith("org/xml/") || owner.startsWith("org/w3c/")) {
             // only a JVM whose guests use XML pays for the detour of its URLs
             NodeUrls.coverXml();
+        }
+        if (owner.equals("java/nio/channels/FileChannel")
+                && call.getOpcode() == Opcodes.INVOKEVIRTUAL
+                && call.desc.endsWith("Arena;)L" + SEGMENT + ";")) {
+            return Bytecode.list(
+                    Bytecode.call(MappedSegments.class, "map"), new TypeInsnNode(Opcodes.CHECKCAST, SEGMENT));
         }
         boolean takesFile = call.desc.startsWith(FILE);
         if (!call.name.equals("<init>") || !(takesFile || call.desc.startsWith(NAME))) {

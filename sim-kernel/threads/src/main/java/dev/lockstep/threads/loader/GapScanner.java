@@ -178,7 +178,7 @@ public final class GapScanner {
         new CallRewriter(caller, path).rewrite(method);
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof MethodInsnNode made) {
-                if (made.name.equals("reject")
+                if ((made.name.equals("reject") || made.name.equals("refuse"))
                         && made.getPrevious() instanceof LdcInsnNode constant
                         && constant.cst instanceof String reason) {
                     return Optional.of(verdictOf(reason));

@@ -93,6 +93,11 @@ public final class Hooks {
         throw RUNTIME.incarnation().reject(what);
     }
 
+    /** Like {@link #reject}, but throws the named {@link Refusal}. */
+    public static void refuse(String refusal, String what) throws Throwable {
+        throw Refusal.valueOf(refusal).of(what);
+    }
+
     public static void beginSharedInitializer() {
         RUNTIME.beginSharedInitializer();
     }
