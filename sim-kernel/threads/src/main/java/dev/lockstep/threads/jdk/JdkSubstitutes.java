@@ -2,6 +2,7 @@ package dev.lockstep.threads.jdk;
 
 import dev.lockstep.threads.jdk.rewritten.ConcurrentGroups;
 import dev.lockstep.threads.jdk.rewritten.GuestCollections;
+import dev.lockstep.threads.jdk.rewritten.Immutables;
 import dev.lockstep.threads.jdk.rewritten.ThreadBuilders;
 import dev.lockstep.threads.scheduler.DirectBuffers;
 import dev.lockstep.threads.scheduler.GuestLockSupport;
@@ -46,7 +47,8 @@ public final class JdkSubstitutes {
             Logging.class,
             JdkLoggers.class,
             Slf4jLoggers.class,
-            GuestCollections.class);
+            GuestCollections.class,
+            Immutables.class);
 
     private JdkSubstitutes() {}
 }

@@ -34,6 +34,10 @@ public final class ClassNames {
     private static final Pattern STATEFUL =
             Pattern.compile(".*/(ForkJoinPool|ForkJoinWorkerThread|CompletableFuture|Executors|Timer)(\\$.*)?");
 
+    /** The classes of {@code Set.of} and {@code Map.of}, whose copies take their order from the incarnation. */
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "java/util/(CollSer|ImmutableCollections\\$(Set12|SetN|Map1|MapN|AbstractImmutable(Collection|Set|Map))(\\$.*)?)");
+
     private ClassNames() {}
 
     /**
@@ -56,6 +60,11 @@ public final class ClassNames {
 
     static boolean isRenamed(String name) {
         return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches();
+    }
+
+    static boolean isImmutable(String name) {
+        return (name.startsWith("java/util/Imm") || name.startsWith("java/util/CollS"))
+                && IMMUTABLE.matcher(name).matches();
     }
 
     public static boolean isSubclassed(String name) {

@@ -67,6 +67,7 @@ public final class ClassRewriter {
         raiseVersion();
         if (isComplete) {
             SerialVersions.declare(type, path);
+            ImmutablePatcher.patch(type);
         }
         disableFinalizer();
         if (ClassNames.isCopy(type.name)) {

@@ -50,13 +50,15 @@ final class JdkCopyPatcher {
     }
 
     void patch() {
-        if (type.superName.equals(ABSTRACT_MAP) && !original.contains("/concurrent/")) {
+        if (type.superName.equals(ABSTRACT_MAP)
+                && !original.contains("/concurrent/")
+                && !ClassNames.isImmutable(original)) {
             addViews();
         }
         if (ClassNames.isSubclassed(original)) {
             extendOriginal();
         }
-        if (original.startsWith("java/util/Collections$")) {
+        if (original.startsWith("java/util/Collections$") || ClassNames.isImmutable(original)) {
             leaveNest();
         }
         if (original.endsWith("/AbstractOwnableSynchronizer")) {
@@ -124,6 +126,7 @@ final class JdkCopyPatcher {
     private void leaveNest() {
         type.nestHostClass = null;
         type.innerClasses.clear();
+        type.outerClass = null;
         type.fields.forEach(field -> field.access &= ~ACC_PRIVATE);
     }
 

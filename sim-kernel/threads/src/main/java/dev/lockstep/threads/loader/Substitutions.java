@@ -120,7 +120,13 @@ public final class Substitutions {
             return name;
         }
         String substitute = types.get(name);
-        return substitute != null ? substitute : ClassNames.isRenamed(name) ? ClassNames.COPY_PREFIX + name : name;
+        if (substitute != null) {
+            return substitute;
+        }
+        return ClassNames.isRenamed(name)
+                        || (ClassNames.isImmutable(name) && RuntimeFeature.COMPLETE_JDK.isIn(revision))
+                ? ClassNames.COPY_PREFIX + name
+                : name;
     }
 
     /**

@@ -111,12 +111,12 @@ public final class ReflectiveNames {
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable Class<?> getDeclaringClass(Class<?> type) {
-        return inGuest(type.getDeclaringClass());
+        return inGuest(Originals.namesakeOf(type).getDeclaringClass());
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable Class<?> getEnclosingClass(Class<?> type) {
-        return inGuest(type.getEnclosingClass());
+        return inGuest(Originals.namesakeOf(type).getEnclosingClass());
     }
 
     private static @Nullable Class<?> inGuest(@Nullable Class<?> type) {

@@ -2,8 +2,8 @@ package dev.lockstep.threads.reflection;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
-import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -18,14 +18,8 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,27 +165,14 @@ public final class SerialForms {
         return twin;
     }
 
-    /** Replaces the results of {@code Set.of} and {@code Map.of} from a real JVM, whose order differs between JVMs. */
-    private static @Nullable Object inRepeatableOrder(@Nullable Object value) {
-        if (value == null || !value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
-            return value;
+    /** Immutable lists are written as the JDK's {@code CollSer}. Sets and maps must be too, or a stream would describe it twice. */
+    private static Object asOriginalProxy(Object copy) throws Throwable {
+        Object proxy = Privileged.allocate(Originals.namesakeOf(copy.getClass()));
+        for (String field : List.of("tag", "array")) {
+            Privileged.write(proxy, field, (Object)
+                    Privileged.getter(copy.getClass(), field).invoke(copy));
         }
-        if (value instanceof Set<?> set) {
-            return Collections.unmodifiableSet(new LinkedHashSet<>(byHash(set)));
-        }
-        if (value instanceof Map<?, ?> map) {
-            Map<Object, @Nullable Object> ordered = new LinkedHashMap<>();
-            byHash(map.keySet()).forEach(key -> ordered.put(key, map.get(key)));
-            return Collections.unmodifiableMap(ordered);
-        }
-        return value;
-    }
-
-    private static List<?> byHash(Set<?> elements) {
-        return elements.stream()
-                .sorted(Comparator.<Object>comparingInt(IdentityHashes::hashCode)
-                        .thenComparing(element -> element instanceof String text ? text : ""))
-                .toList();
+        return proxy;
     }
 
     /** Writes the JDK's names in place of those of substitutes. */
@@ -214,6 +195,9 @@ public final class SerialForms {
         protected @Nullable Object replaceObject(@Nullable Object value) throws IOException {
             if (value instanceof SerializedLambda lambda) {
                 return SerialLambdas.asCompiled(lambda);
+            }
+            if (value != null && value.getClass().getName().equals(CallSites.COPY_PREFIX + "java.util.CollSer")) {
+                return Privileged.get(() -> asOriginalProxy(value));
             }
             return value instanceof Serializable && isHiddenSubclass(value.getClass())
                     ? Privileged.get(() -> asOriginal(value))
@@ -240,7 +224,7 @@ public final class SerialForms {
             if (value instanceof Class<?>[] types) {
                 Arrays.setAll(types, i -> types[i] == null ? null : Originals.visible(types[i]));
             }
-            return super.resolveObject(inRepeatableOrder(value));
+            return super.resolveObject(value);
         }
     }
 }

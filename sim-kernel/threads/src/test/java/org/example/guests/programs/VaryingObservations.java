@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Values that the JDK leaves unspecified. Each must differ between seeds, nodes and incarnations. */
@@ -129,6 +130,13 @@ public final class VaryingObservations {
 
     public static Object orderOfImmutableSet() {
         return Set.copyOf(constants());
+    }
+
+    public static Object orderOfImmutableMapOfNumbers() {
+        return IntStream.range(0, 200)
+                .boxed()
+                .collect(Collectors.toUnmodifiableMap(key -> 2 * key, key -> 0))
+                .keySet();
     }
 
     public static Object orderOfCollectedSet() {

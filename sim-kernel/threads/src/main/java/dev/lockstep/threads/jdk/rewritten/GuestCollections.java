@@ -43,6 +43,9 @@ public final class GuestCollections {
      */
     @Replaces(Set.class)
     public static <E> Set<E> of(E[] elements) {
+        if (hasCopies()) {
+            return Immutables.setOf(elements);
+        }
         Set<E> set = copyOf(Arrays.asList(elements));
         if (set.size() < elements.length) {
             throw new IllegalArgumentException("duplicate element");
@@ -52,13 +55,16 @@ public final class GuestCollections {
 
     @Replaces(Set.class)
     public static <E> Set<E> copyOf(Collection<? extends E> elements) {
-        List<E> ordered = inIterationOrder(elements);
-        return Collections.unmodifiableSet(
-                rejectsNullQueries() ? new NullHostile.Elements<>(ordered) : new LinkedHashSet<>(ordered));
+        return hasCopies()
+                ? Immutables.copyOf(elements)
+                : Collections.unmodifiableSet(new LinkedHashSet<>(inIterationOrder(elements)));
     }
 
     /** Replaces the overloads of {@code Map.of}. */
     public static Map<Object, Object> ofKeysAndValues(Object[] keysAndValues) {
+        if (hasCopies()) {
+            return Immutables.mapOf(keysAndValues);
+        }
         Map.Entry<?, ?>[] entries = new Map.Entry<?, ?>[keysAndValues.length / 2];
         Arrays.setAll(entries, i -> Map.entry(keysAndValues[2 * i], keysAndValues[2 * i + 1]));
         return ofEntries(entries);
@@ -66,7 +72,10 @@ public final class GuestCollections {
 
     @Replaces(Map.class)
     public static <K, V> Map<K, V> ofEntries(Map.Entry<? extends K, ? extends V>[] entries) {
-        Map<K, V> map = rejectsNullQueries() ? new NullHostile.Entries<>() : new LinkedHashMap<>();
+        if (hasCopies()) {
+            return Immutables.mapOfEntries(entries);
+        }
+        Map<K, V> map = new LinkedHashMap<>();
         for (Map.Entry<? extends K, ? extends V> entry : inIterationOrder(Arrays.asList(entries))) {
             if (map.put(Objects.requireNonNull(entry.getKey()), Objects.requireNonNull(entry.getValue())) != null) {
                 throw new IllegalArgumentException("duplicate key: " + entry.getKey());
@@ -76,7 +85,11 @@ public final class GuestCollections {
     }
 
     @Replaces(Map.class)
+    @SuppressWarnings("unchecked")
     public static Map<Object, Object> copyOf(Map<?, ?> map) {
+        if (hasCopies() && Immutables.isAbstractImmutableMap(map)) {
+            return (Map<Object, Object>) map;
+        }
         return ofEntries(map.entrySet().toArray(new Map.Entry<?, ?>[0]));
     }
 
@@ -187,7 +200,7 @@ public final class GuestCollections {
     }
 
     /**
-     * Shuffles the contents of an immutable set or map, except in the first revision. The order depends on positions,
+     * Shuffles the contents of a wrapper, except in the first revision. The order depends on positions,
      * because the hash codes of some JDK objects differ between JVMs.
      */
     private static <E> List<E> inIterationOrder(Collection<? extends E> elements) {
@@ -199,7 +212,8 @@ public final class GuestCollections {
         return ordered;
     }
 
-    private static boolean rejectsNullQueries() {
+    /** Returns whether immutable sets and maps are copies of the JDK's classes, rather than wrappers of linked tables. */
+    private static boolean hasCopies() {
         return RuntimeFeature.COMPLETE_JDK.isIn(Incarnation.current().revision());
     }
 
