@@ -219,7 +219,7 @@ class IsolationTest {
     void hashesAndHashOrdersAreTheSameInEveryJvm() {
         assertThat(Stage.run(Hashes.class).said)
                 .containsExactly(
-                        "[a, d, e, c, b] {a=1, c=3, b=2} [RED, CYAN, BLACK, BLUE, GREEN, WHITE]",
+                        "[d, e, a, b, c] {a=1, b=2, c=3} [WHITE, BLACK, GREEN, RED, BLUE, CYAN]",
                         "[WHITE, BLUE, RED, GREEN, BLACK, CYAN]",
                         "[WHITE, BLUE, RED, GREEN, BLACK, CYAN]",
                         "[WHITE, BLUE, RED, GREEN, BLACK, CYAN]",
@@ -239,6 +239,12 @@ class IsolationTest {
             assertThat(stage.said).containsOnlyOnce(lines.get(0), lines.get(5));
         }
         assertThat(stage.said).hasSize(4 * 7);
+    }
+
+    @Test
+    void theFourthRevisionKeepsItsOrderOfImmutableCollections() {
+        assertThat(new Stage(1, GuestProgram.of(Hashes.class), 1, 4).run().said)
+                .startsWith("[a, d, e, c, b] {a=1, c=3, b=2} [RED, CYAN, BLACK, BLUE, GREEN, WHITE]");
     }
 
     @Test
