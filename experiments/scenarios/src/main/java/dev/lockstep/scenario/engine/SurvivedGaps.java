@@ -22,7 +22,8 @@ final class SurvivedGaps {
             InvariantViolation violation, SortedMap<Integer, List<String>> byNode, Cluster cluster) {
         boolean isUnserved = violation.invariant().equals(Watchdog.NAME)
                 || violation.invariant().equals(CoreLiveness.NAME)
-                || violation.facts().rule().equals(ExternalSystem.UNAVAILABLE);
+                || violation.facts().rule().equals(ExternalSystem.UNAVAILABLE)
+                || violation.facts().rule().equals(ExternalSystem.NOT_RECOVERED);
         Map<String, Integer> firstNodes = new LinkedHashMap<>();
         byNode.forEach((node, gaps) -> gaps.forEach(gap -> firstNodes.putIfAbsent(gap, node)));
         if (!isUnserved || firstNodes.isEmpty()) {

@@ -33,7 +33,7 @@ import org.objectweb.asm.commons.GeneratorAdapter;
  */
 final class DefaultZoneRouter extends ClassLoader {
     private static final Type ZONE_INFO = Type.getObjectType("sun/util/calendar/ZoneInfo");
-    private static final Type ROUTER = Type.getObjectType("dev/lockstep/threads/process/RoutedZone");
+    private static final Type ROUTER = Type.getObjectType(Type.getInternalName(DefaultZoneRouter.class) + "$Routed");
     private static final Type SUPPLIER = Type.getType(Supplier.class);
     private static final String TARGET = "target";
 
