@@ -129,7 +129,7 @@ class ThreadedProtocolTest {
     }
 
     @Test
-    void aPropertyTestGetsTheRejectionOfAnAsynchronousSocket() {
+    void aPropertyTestGetsTheRejectionOfASocketThatIsNotSimulated() {
         assertThatThrownBy(() -> Simulations.check(Scenario.fromYaml(yaml("options: {bug: SOCKET}")), 1))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContaining("JournalServer.misbehave");

@@ -5,7 +5,6 @@ import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.channels.AsynchronousSocketChannel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
@@ -13,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
+import java.util.logging.SocketHandler;
 import org.example.journal.JournalProtocol.Bug;
 
 /** The guest of {@link JournalProtocol}. */
@@ -70,7 +70,7 @@ public final class JournalServer implements ThreadedGuest {
             var unused = pool.submit(() -> lockBoth(left, right, barrier));
             lockBoth(right, left, barrier);
         } else if (bug == Bug.SOCKET) {
-            AsynchronousSocketChannel.open().close();
+            new SocketHandler("localhost", 9).close();
         } else if (bug == Bug.EXIT) {
             System.exit(3);
         }

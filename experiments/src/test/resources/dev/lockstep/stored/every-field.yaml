@@ -158,6 +158,9 @@ server:
     mainClass: Server
     arguments: [7000]
     properties: {fixed: "${recovers}"}
+    jvmOptions: [-Xmx1g, --add-opens=java.base/java.lang=ALL-UNNAMED]
+    environment: {SERVER_ID: "${id}"}
+    spinLimit: 2s
     files: {server.conf: "id=${id}\n"}
     resources: {copy.class: Server.class}
     client: {className: Client, settings: {port: 7000}}
