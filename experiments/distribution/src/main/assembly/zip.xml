@@ -48,6 +48,8 @@
         <include>experiments/README.md</include>
         <include>experiments/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
         <include>experiments/src/test/resources/tla/*.tla</include>
+        <include>sim-kernel/threads/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
+        <include>sim-kernel/threads/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
         <include>experiments/studies/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
       </includes>
     </fileSet>
