@@ -4,12 +4,15 @@ import dev.lockstep.host.Host;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code leader}: the holder of {@link Roles#leaderRole}. In a leaderless protocol, an arbitrary live replica.
- *   <li>{@code follower}: a live replica other than the leader.
+ *   <li>{@code follower}: a live server other than the leader.
  *   <li>{@code any}: a live replica.
+ *   <li>{@code any worker}, {@code worker-1}: a live replica of a kind, and a fixed one.
  * </ul>
  *
  * <p>The seed breaks ties between candidates. The choice is stable until a replica crashes, restarts or becomes leader.
@@ -41,37 +45,53 @@ public final class CommonRoles implements GroupedRoles {
     private final @Nullable String leader;
     private final @Nullable String previousLeader;
     private final int replicas;
+    private final int servers;
+    private final NodeKinds kinds;
     private final Host host;
 
     /**
      * Extends a protocol's roles.
      *
      * @param roles the protocol's roles, including their {@link PreviousRoles previous holders}
-     * @param replicas the number of replicas in each group
+     * @param group the cluster of one group
      */
-    public CommonRoles(Roles roles, int replicas, Host host) {
+    public CommonRoles(Roles roles, Cluster group, Host host) {
         this.roles = roles;
         this.ownNames = roles.names();
         this.leader = roles.leaderRole();
         this.previousLeader = leader == null ? null : PreviousRoles.previous(leader);
-        this.replicas = replicas;
+        this.replicas = group.replicas();
+        this.servers = group.servers();
+        this.kinds = group.kinds();
         this.host = host;
     }
 
     /** Returns every role that a fault can target, given the protocol's roles. */
-    public static List<String> targets(Roles ofProtocol) {
-        return withCommon(PreviousRoles.targets(ofProtocol.names()));
+    public static List<String> targets(Roles ofProtocol, NodeKinds kinds) {
+        return withCommon(PreviousRoles.targets(ofProtocol.names()), kinds);
     }
 
-    private static List<String> withCommon(List<String> own) {
+    /** Returns the role of an arbitrary live replica of a kind. */
+    public static String anyOf(String kind) {
+        return ANY + " " + kind;
+    }
+
+    private static List<String> withCommon(List<String> own, NodeKinds kinds) {
         Stream<String> common =
                 own.isEmpty() ? Stream.of(LEADER, FOLLOWER, ANY) : Stream.of(LEADER, PREVIOUS_LEADER, FOLLOWER, ANY);
-        return Stream.concat(own.stream(), common).distinct().toList();
+        return Stream.of(
+                        own.stream(),
+                        common,
+                        kinds.names().stream().map(CommonRoles::anyOf),
+                        kinds.nodeNames().stream())
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
     }
 
     @Override
     public List<String> names() {
-        return withCommon(ownNames);
+        return withCommon(ownNames, kinds);
     }
 
     @Override
@@ -104,11 +124,26 @@ public final class CommonRoles implements GroupedRoles {
             return previousLeader == null ? NO_NODE : holder(previousLeader, group);
         }
         return switch (role) {
-            case LEADER -> leader == null ? liveReplica(LEADER, group, NO_NODE) : holder(leader, group);
-            case FOLLOWER -> liveReplica(FOLLOWER, group, nodeIn(LEADER, group));
-            case ANY -> liveReplica(ANY, group, NO_NODE);
-            default -> holder(role, group);
+            case LEADER -> leader == null ? liveReplica(LEADER, group, 0, servers, NO_NODE) : holder(leader, group);
+            case FOLLOWER -> liveReplica(FOLLOWER, group, 0, servers, nodeIn(LEADER, group));
+            case ANY -> liveReplica(ANY, group, 0, replicas, NO_NODE);
+            default -> ofKind(role, group);
         };
+    }
+
+    private int ofKind(String role, int group) {
+        int node = kinds.nodeNames().indexOf(role);
+        return node >= 0
+                ? group * replicas + node
+                : kindIn(role)
+                        .map(kind -> liveReplica(role, group, kind.first(), kind.nodes(), NO_NODE))
+                        .orElseGet(() -> holder(role, group));
+    }
+
+    private Optional<NodeKinds.Kind> kindIn(String role) {
+        return kinds.all().stream()
+                .filter(kind -> anyOf(kind.name()).equals(role))
+                .findFirst();
     }
 
     private int holder(String role, int group) {
@@ -117,10 +152,14 @@ public final class CommonRoles implements GroupedRoles {
 
     /** Returns whether a running node has {@code role} in a group or is an equivalent candidate for it. */
     boolean isCandidate(int node, String role, int group) {
-        if (ownNames.contains(role) || !(role.equals(ANY) || role.equals(FOLLOWER))) {
+        Optional<NodeKinds.Kind> kind = kinds.isEmpty() ? Optional.empty() : kindIn(role);
+        if (kind.isPresent()) {
+            return kind.get().contains(node - group * replicas);
+        } else if (ownNames.contains(role) || !(role.equals(ANY) || role.equals(FOLLOWER))) {
             return nodeIn(role, group) == node;
         }
-        return node / replicas == group && (role.equals(ANY) || nodeIn(LEADER, group) != node);
+        return node / replicas == group
+                && (role.equals(ANY) || (node % replicas < servers && nodeIn(LEADER, group) != node));
     }
 
     /**
@@ -141,10 +180,11 @@ public final class CommonRoles implements GroupedRoles {
                 .orElse(NO_NODE);
     }
 
-    private int liveReplica(String role, int group, int excluded) {
-        int first = (int) Draws.below(Mix.mix(host.seed(), ContentHash.hash("role " + role)), replicas);
-        for (int offset = 0; offset < replicas; offset++) {
-            int replica = group * replicas + (first + offset) % replicas;
+    /** Returns a live replica among {@code count} of a group, beginning with its id {@code from}. */
+    private int liveReplica(String role, int group, int from, int count, int excluded) {
+        int first = (int) Draws.below(Mix.mix(host.seed(), ContentHash.hash("role " + role)), count);
+        for (int offset = 0; offset < count; offset++) {
+            int replica = group * replicas + from + (first + offset) % count;
             if (replica != excluded && host.isUp(replica)) {
                 return replica;
             }

@@ -4,6 +4,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +17,19 @@ import org.jspecify.annotations.Nullable;
  *     {@linkplain Protocol#supportsPreload supports preloading}
  * @param placement internal: the machines that the replicas share, or null if each has its own. The cluster that a
  *     protocol receives has none
+ * @param kinds internal: the named kinds into which the replicas of each group are divided
  */
 public record Cluster(
         int replicas,
         int clients,
         Places places,
         InitialRecords initialRecords,
-        @Internal @Nullable Placement placement) {
+        @Internal @Nullable Placement placement,
+        @Internal NodeKinds kinds) {
 
     /** Creates a cluster in which each replica has its own machine. */
     public Cluster(int replicas, int clients, Places places, InitialRecords initialRecords) {
-        this(replicas, clients, places, initialRecords, null);
+        this(replicas, clients, places, initialRecords, null, NodeKinds.NONE);
     }
 
     /** Creates a cluster with an initially empty store. */
@@ -52,7 +55,25 @@ public record Cluster(
 
     /** Returns a copy of this cluster whose store initially contains the given records. */
     public Cluster withInitialRecords(InitialRecords records) {
-        return new Cluster(replicas, clients, places, records, placement);
+        return new Cluster(replicas, clients, places, records, placement, kinds);
+    }
+
+    /** Returns a copy whose replicas are of these kinds. */
+    @Internal
+    public Cluster withKinds(NodeKinds other) {
+        return new Cluster(replicas, clients, places, initialRecords, placement, other);
+    }
+
+    /** Returns the kind of a replica in any group; empty for a client, or if there are no kinds. */
+    @Internal
+    public Optional<NodeKinds.Kind> kindOf(int node) {
+        return isReplica(node) && !kinds.isEmpty() ? kinds.of(node % kinds.nodes()) : Optional.empty();
+    }
+
+    /** Returns how many replicas of a single group serve the clients and may vote. Their ids begin at 0. */
+    @Internal
+    public int servers() {
+        return kinds.isEmpty() ? replicas : kinds.all().get(0).nodes();
     }
 
     /** Returns the number of machines that run replicas. */
@@ -93,10 +114,13 @@ public record Cluster(
         return replicas / 2 + 1;
     }
 
-    /** Returns the name of a node in messages to the user, such as {@code node 0} or {@code client 3}. */
+    /** Returns the name of a node in messages to the user, such as {@code node 0}, {@code worker-1} or {@code client 3}. */
     @Internal
     public String nameOf(int node) {
-        return (isClient(node) ? "client " : "node ") + node;
+        return kindOf(node)
+                .map(kind -> kind.nameOf(node % kinds.nodes())
+                        + (replicas > kinds.nodes() ? " of group " + node / kinds.nodes() : ""))
+                .orElseGet(() -> (isClient(node) ? "client " : "node ") + node);
     }
 
     /** Sends a message to every replica. If the sender is one, it receives its copy after the current callback. */

@@ -4,7 +4,9 @@ import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Implemented by a protocol that runs a system which its options define. Such a protocol cannot run with its default
@@ -33,6 +35,16 @@ public interface ExternalSystem<O extends Record> {
 
     /** Returns the simplest options that still define the same system. Shrinking moves towards them. */
     O simplest(O options);
+
+    /** Returns the YAML text of each service that a kind of node can include by name. */
+    default Map<String, String> services() {
+        return Collections.emptyMap();
+    }
+
+    /** Returns the options of one replica of a group, to which an override applies. They differ between kinds. */
+    default O optionsOf(O options, int replica) {
+        return options;
+    }
 
     /** Returns the paths of the jars and class directories that the options resolve to. */
     default List<String> classPathOf(O options) {

@@ -33,7 +33,8 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
         if (all.clients() % groups != 0) {
             throw new IllegalArgumentException("clients=" + all.clients() + " must be a multiple of groups=" + groups);
         }
-        return new GroupIds(groups, all, new Cluster(all.replicas() / groups, all.clients() / groups));
+        return new GroupIds(
+                groups, all, new Cluster(all.replicas() / groups, all.clients() / groups).withKinds(all.kinds()));
     }
 
     /**

@@ -19,6 +19,7 @@ import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
@@ -169,6 +170,20 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return ungrouped() instanceof ExternalSystem<?> system
                 ? ((ExternalSystem<O>) system).finalPhase(options)
                 : Duration.ZERO;
+    }
+
+    /** Returns the kinds of node in one group. */
+    public NodeKinds kinds() {
+        return NodeKinds.of(options);
+    }
+
+    /** Returns the deployment of a replica before any override. It differs from this one only if there are kinds. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    Deployment<?> ofReplica(int replica) {
+        NodeKinds kinds = kinds();
+        return kinds.isEmpty()
+                ? this
+                : with(((ExternalSystem<O>) ungrouped()).optionsOf(options, replica % kinds.nodes()), cluster);
     }
 
     /** Returns the {@link ExternalSystem#notes}. Other protocols have none. */

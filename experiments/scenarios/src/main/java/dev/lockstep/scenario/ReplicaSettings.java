@@ -33,9 +33,9 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         if (overrides == null) {
             return byNode;
         }
-        ReplicaSettings plain = of(scenario, scenario.deployment());
-        boolean mergesMaps = scenario.deployment().capabilities().isUpgradable()
-                && RuntimeFeature.UPGRADES.isIn(scenario.effectiveRevision());
+        Deployment<?> common = scenario.deployment();
+        boolean mergesMaps =
+                common.capabilities().isUpgradable() && RuntimeFeature.UPGRADES.isIn(scenario.effectiveRevision());
         for (int i = 0; i < overrides.size(); i++) {
             try {
                 for (int node : overrides.get(i).nodes()) {
@@ -44,7 +44,8 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
                                 "nodes=" + node + " must be a replica between 0 and " + (scenario.nodes() - 1));
                     }
                     if (!overrides.get(i).appliesLive()) {
-                        byNode.put(node, byNode.getOrDefault(node, plain).with(overrides.get(i), mergesMaps));
+                        ReplicaSettings before = byNode.computeIfAbsent(node, id -> of(scenario, common.ofReplica(id)));
+                        byNode.put(node, before.with(overrides.get(i), mergesMaps));
                     }
                 }
             } catch (IllegalArgumentException e) {
@@ -54,9 +55,11 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         return byNode;
     }
 
-    /** Returns the scenario's own deployment, followed by those of its overrides. */
+    /** Returns the scenario's own deployment, followed by those of its kinds of node and of its overrides. */
     public static List<Deployment<?>> allDeployments(Scenario scenario) {
-        List<Deployment<?>> all = new ArrayList<>(List.of(scenario.deployment()));
+        Deployment<?> common = scenario.deployment();
+        List<Deployment<?>> all = new ArrayList<>(List.of(common));
+        common.kinds().all().forEach(kind -> all.add(common.ofReplica(kind.first())));
         ofOverridden(scenario).values().forEach(replica -> all.addAll(replica.deployments.values()));
         return all;
     }

@@ -23,6 +23,7 @@ import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.protocol.Places;
 import dev.lockstep.scenario.syntax.PlacementNotes;
@@ -468,7 +469,7 @@ public record Scenario(
     /** Returns the replicas and clients of this scenario. */
     public Cluster cluster() {
         Placement placement = machines == null ? null : machines.place(nodes, groups, network.topology());
-        return new Cluster(nodes, clients, Places.ONE, InitialRecords.NONE, placement);
+        return new Cluster(nodes, clients, Places.ONE, InitialRecords.NONE, placement, NodeKinds.of(options));
     }
 
     /**
@@ -523,7 +524,8 @@ public record Scenario(
             return Deployment.of(
                     protocol,
                     options,
-                    new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords()));
+                    new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords())
+                            .withKinds(cluster.kinds()));
         }
         // a deployment would report an uneven division as an error in the options
         GroupIds ids = GroupIds.of(groups, cluster);

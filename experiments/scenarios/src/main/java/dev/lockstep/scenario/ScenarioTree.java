@@ -18,6 +18,7 @@ import dev.lockstep.scenario.syntax.FaultExpansion;
 import dev.lockstep.scenario.syntax.FaultTypeNames;
 import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import dev.lockstep.scenario.syntax.KindExpansion;
 import dev.lockstep.scenario.syntax.LocationExpansion;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.OpenLoop;
@@ -155,6 +156,9 @@ public final class ScenarioTree {
             if (field.path().subList(0, field.path().size() - 1).contains(Presets.SETTINGS)) {
                 changed.setAll(SettingsFiles.embed(changed, file));
             }
+            if (unset != null && KindExpansion.changesSize(changed, field.path())) {
+                changed.remove("nodes");
+            }
             Presets.unset(changed, field.path());
             field.applyTo(changed);
             stillUnset =
@@ -212,7 +216,7 @@ public final class ScenarioTree {
     }
 
     /**
-     * Returns the same scenario with its preset and locations expanded into ordinary fields.
+     * Returns the same scenario with its preset, kinds of node and locations expanded into ordinary fields.
      *
      * @throws IllegalArgumentException if the preset or its settings are invalid
      */
@@ -222,7 +226,8 @@ public final class ScenarioTree {
     }
 
     private ScenarioTree withoutLocations() {
-        return new ScenarioTree(LocationExpansion.expand(root, this::bindCluster), file, unset);
+        return new ScenarioTree(
+                LocationExpansion.expand(KindExpansion.expand(root, file), this::bindCluster), file, unset);
     }
 
     /** Binds the fields that decide where the replicas are, without validating them against each other. */
@@ -377,7 +382,7 @@ public final class ScenarioTree {
     }
 
     private ObjectNode withLocatedClasses() {
-        ObjectNode copy = root.deepCopy();
+        ObjectNode copy = KindExpansion.embed(root, file).deepCopy();
         JsonNode protocol = root.path(PROTOCOL);
         if (file != null
                 && protocol.isTextual()

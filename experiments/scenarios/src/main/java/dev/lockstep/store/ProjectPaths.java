@@ -223,7 +223,7 @@ public final class ProjectPaths {
             return;
         }
         for (JsonNode options : tree.findValues("options")) {
-            if (options.path(ClassPathEntries.OPTION) instanceof ArrayNode entries) {
+            for (ArrayNode entries : ClassPathEntries.listsIn(options)) {
                 for (int i = 0; i < entries.size(); i++) {
                     if (entries.get(i).isTextual()
                             && ClassPathEntries.isPath(entries.get(i).textValue())) {

@@ -120,8 +120,8 @@ final class FinalReadsCheck implements Invariant {
         } else if (event instanceof NodeLifecycle.Failed) {
             hasProcessFailed = true;
         } else if (event instanceof NodeLifecycle.Crashed) {
-            hasServerStopped |= cluster.isReplica(node);
-        } else if (event instanceof LogLine line && cluster.isReplica(node)) {
+            hasServerStopped |= node < cluster.servers();
+        } else if (event instanceof LogLine line && node < cluster.servers()) {
             logs.computeIfAbsent(node, unused -> new LastLines()).add(line);
             if (line.level().compareTo(LogLine.Level.WARN) >= 0) {
                 lastWarning = line;
@@ -171,7 +171,7 @@ final class FinalReadsCheck implements Invariant {
             return List.of();
         }
         List<Fault> active = activeFaults();
-        return IntStream.range(0, cluster.replicas())
+        return IntStream.range(0, cluster.servers())
                 .filter(server ->
                         !responded.get(server) && ObservedFaults.maySilence(active, server, responded, cluster))
                 .boxed()
@@ -193,7 +193,7 @@ final class FinalReadsCheck implements Invariant {
         int silent = responded.nextClearBit(0);
         // a scenario that tolerates failed processes may leave them down
         boolean isOwed = (faults == Faults.NONE || faults == Faults.SETTLED) && !hasProcessFailed && !isInterrupted;
-        if (isOwed && cluster.isReplica(silent) && lastErrors.containsKey(silent)) {
+        if (isOwed && silent < cluster.servers() && lastErrors.containsKey(silent)) {
             boolean hadFaults = faults == Faults.SETTLED;
             throw violation("server " + silent + " served no final read, although "
                             + (hadFaults ? "all faults healed long ago: " : "there was no fault: ")
@@ -268,7 +268,7 @@ final class FinalReadsCheck implements Invariant {
         }
         String problem = "key " + read.key() + " is " + shown(read.value(), 0) + " on server " + read.server()
                 + ", although a later write was acknowledged";
-        if (status == CheckStatus.FAILED && cluster.replicas() == 1 && hasServerStopped && !mayStillArrive(key)) {
+        if (status == CheckStatus.FAILED && cluster.servers() == 1 && hasServerStopped && !mayStillArrive(key)) {
             throw violation("a write is lost: " + problem)
                     .rule(ExternalSystem.WRITE_LOST)
                     .nodes(read.server())
@@ -286,7 +286,7 @@ final class FinalReadsCheck implements Invariant {
 
     /** Returns whether a missing write may be on another server, or delayed by a fault. */
     private boolean mayStillArrive(Key key) {
-        boolean allAgree = key.lastReads.size() == cluster.replicas()
+        boolean allAgree = key.lastReads.size() == cluster.servers()
                 && key.lastReads.values().stream()
                                 .map(FinalRead::value)
                                 .distinct()
@@ -295,7 +295,7 @@ final class FinalReadsCheck implements Invariant {
         return isInterrupted
                 || (isFaultActive()
                         && (!allAgree
-                                || observedFaults.mayHideWritesAfter(phaseStartNanos, idsInRun, cluster.replicas())));
+                                || observedFaults.mayHideWritesAfter(phaseStartNanos, idsInRun, cluster.servers())));
     }
 
     /** Records the first of the problems that a lagging replica would explain. */
@@ -309,7 +309,7 @@ final class FinalReadsCheck implements Invariant {
     public List<Undecided> undecided() {
         List<Undecided> all = new ArrayList<>(undecided);
         List<Integer> excused = excusedServers();
-        for (int server = 0; faults != null && server < cluster.replicas(); server++) {
+        for (int server = 0; faults != null && server < cluster.servers(); server++) {
             int id = server;
             long unread = keys.values().stream()
                     .filter(key -> !key.lastReads.containsKey(id))

@@ -2,11 +2,20 @@ package dev.lockstep.server;
 
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.QuorumRule;
 import java.util.List;
 
 /** The quorum rule of a system in which some servers, such as ZooKeeper's observers, neither vote nor lead. */
-record FixedVoters(List<Integer> voters) implements QuorumRule {
+record FixedVoters(List<Integer> voters, String description) implements QuorumRule {
+    FixedVoters(List<Integer> voters) {
+        this(voters, "options.voters=" + voters);
+    }
+
+    /** Returns the rule under which only the nodes of one kind vote. */
+    static FixedVoters of(NodeKinds.Kind service) {
+        return new FixedVoters(service.ids(), "the nodes of kind " + service.name());
+    }
 
     void validate(int quorum, Cluster cluster) {
         if (voters.stream()
@@ -38,6 +47,6 @@ record FixedVoters(List<Integer> voters) implements QuorumRule {
 
     @Override
     public String obstacle() {
-        return "only options.voters=" + voters + " count towards a quorum";
+        return "only " + description + " count towards a quorum";
     }
 }

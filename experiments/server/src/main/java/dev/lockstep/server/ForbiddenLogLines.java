@@ -7,17 +7,26 @@ import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** No node logs a line that matches one of the patterns. Each pair of pattern and logger is a rule of its own. */
 final class ForbiddenLogLines implements Invariant {
-    private final List<LogPattern> patterns;
+    /** The patterns of each node, by id. */
+    private final List<List<LogPattern>> patterns;
+
+    private final boolean hasPatterns;
     private final Cluster cluster;
     private long lines;
     private boolean hasServerLogged;
 
-    ForbiddenLogLines(List<String> patterns, Cluster cluster) {
+    ForbiddenLogLines(IntFunction<List<String>> ofNode, Cluster cluster) {
         this.cluster = cluster;
-        this.patterns = patterns.stream().map(LogPattern::new).toList();
+        this.patterns = IntStream.range(0, cluster.size())
+                .mapToObj(
+                        node -> ofNode.apply(node).stream().map(LogPattern::new).toList())
+                .toList();
+        this.hasPatterns = patterns.stream().anyMatch(own -> !own.isEmpty());
     }
 
     @Override
@@ -36,10 +45,11 @@ final class ForbiddenLogLines implements Invariant {
             return;
         }
         lines++;
-        hasServerLogged |= cluster.isReplica(node);
-        for (LogPattern pattern : patterns) {
+        hasServerLogged |= cluster.isReplica(node) && !patterns.get(node).isEmpty();
+        for (LogPattern pattern : patterns.get(node)) {
             if (pattern.matches(line)) {
-                throw violation("node " + node + " logged: " + line.text())
+                throw violation((cluster.isReplica(node) ? cluster.nameOf(node) : "node " + node) + " logged: "
+                                + line.text())
                         .rule("matches " + pattern + " in " + line.logger())
                         .nodes(node);
             }
@@ -48,15 +58,13 @@ final class ForbiddenLogLines implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        return patterns.isEmpty() || hasServerLogged
+        return !hasPatterns || hasServerLogged
                 ? List.of()
                 : List.of(new Undecided(name(), "the servers", 0, "none logged a line that Lockstep can see"));
     }
 
     @Override
     public Examined examined() {
-        return patterns.isEmpty()
-                ? Examined.nothing("options.log.forbidden is empty")
-                : Examined.of(lines, "log lines");
+        return !hasPatterns ? Examined.nothing("options.log.forbidden is empty") : Examined.of(lines, "log lines");
     }
 }

@@ -36,7 +36,7 @@ final class LeaderLogged implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof LogLine line && cluster.isReplica(node)) {
+        if (event instanceof LogLine line && node < cluster.servers()) {
             lines++;
             announcements += announcement.matches(line) ? 1 : 0;
         } else if (event instanceof ClientEvent.Succeeded) {
@@ -47,7 +47,7 @@ final class LeaderLogged implements Invariant {
     /** A single server is exempt, because it may run without an election. */
     @Override
     public void finish(long endNanos) {
-        if (hasServed && announcements == 0 && cluster.replicas() > 1) {
+        if (hasServed && announcements == 0 && cluster.servers() > 1) {
             throw violation("clients were served, but none of the servers' " + lines
                             + " log lines matches options.log.leader=" + announcement
                             + ", so no fault can target the leader")
@@ -57,6 +57,9 @@ final class LeaderLogged implements Invariant {
 
     @Override
     public Examined examined() {
+        if (cluster.clients() == 0) {
+            return Examined.nothing("there are no clients");
+        }
         return announcements == 0
                 ? Examined.nothing("no server logged a line that matches options.log.leader")
                 : Examined.of(announcements, "matching lines");

@@ -1,17 +1,19 @@
 package dev.lockstep.server;
 
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.protocol.NodeKinds.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Replaces the placeholders in the options, for one node. {@code ${name}} is a variable, and a doubled dollar sign
  * escapes it. The variables {@code each.*} describe every server in turn: {@code $[text]} joins the copies of the text
- * with commas, and any other line that uses them is repeated.
+ * with commas, and any other line that uses them is repeated. With kinds of node, ids and {@code each.*} refer to the
+ * node's own kind, and a client's to the service.
  */
 final class Placeholders {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\$\\{|\\$\\{([^}]*)}");
@@ -22,27 +24,51 @@ final class Placeholders {
     private static final Pattern OF_EACH = Pattern.compile("(?<!\\$)\\$\\{each\\.");
 
     private final Map<String, String> values;
-    private final int servers;
+    private final Kind servers;
 
-    private Placeholders(Map<String, String> values, int servers) {
+    private Placeholders(Map<String, String> values, Kind servers) {
         this.values = values;
         this.servers = servers;
     }
 
     /** Returns the placeholders that are the same on all nodes: only the user's variables. */
     static Placeholders of(Map<String, String> variables) {
-        return new Placeholders(variables, 1);
+        return new Placeholders(variables, alike(1));
     }
 
     /** Returns the placeholders of a server or client. */
-    static Placeholders of(Map<String, String> variables, int node, int servers) {
-        Map<String, String> values = describing("", node, variables);
-        values.put("servers", Integer.toString(servers));
+    static Placeholders of(ServerOptions options, int node, int replicas) {
+        Kinds kinds = new Kinds(options);
+        Map<String, String> values = new TreeMap<>(options.variables());
+        for (Kind kind : kinds.ids().all()) {
+            values.put(kind.name() + ".nodes", Integer.toString(kind.nodes()));
+            values.put(kind.name() + ".hosts", String.join(",", hostsOf(kind)));
+            values.compute(kind.name() + ".address", (name, variable) -> kinds.addressOf(kind));
+        }
+        Kind own = kinds.ids().of(node).orElse(alike(replicas));
+        Kind servers = kinds.ids().of(node < replicas ? node : 0).orElse(own);
+        return within(servers, describing("", own, node, values));
+    }
+
+    /** Returns the placeholders that are the same on all nodes of a kind. */
+    static Placeholders within(Kind servers, Map<String, String> variables) {
+        Map<String, String> values = new TreeMap<>(variables);
+        values.put("servers", Integer.toString(servers.nodes()));
+        values.putIfAbsent("majority", Integer.toString(servers.nodes() / 2 + 1));
         return new Placeholders(values, servers);
     }
 
-    static String hostOf(int node) {
-        return "node-" + node;
+    private static Kind alike(int replicas) {
+        return new Kind("node", 0, replicas);
+    }
+
+    private static List<String> hostsOf(Kind kind) {
+        return kind.ids().stream().map(kind::nameOf).toList();
+    }
+
+    /** Returns the host names for which {@code ${each.host}} stands. */
+    List<String> hosts() {
+        return hostsOf(servers);
     }
 
     /**
@@ -79,16 +105,16 @@ final class Placeholders {
     }
 
     private String forEachServer(String option, String text, String separator) {
-        return IntStream.range(0, servers)
-                .mapToObj(server -> replace(option, text, describing("each.", server, values)))
+        return servers.ids().stream()
+                .map(server -> replace(option, text, describing("each.", servers, server, values)))
                 .collect(Collectors.joining(separator));
     }
 
-    private static Map<String, String> describing(String prefix, int node, Map<String, String> others) {
+    private static Map<String, String> describing(String prefix, Kind kind, int node, Map<String, String> others) {
         Map<String, String> values = new TreeMap<>(others);
-        values.put(prefix + "id", Integer.toString(node));
-        values.put(prefix + "id+1", Integer.toString(node + 1));
-        values.put(prefix + "host", hostOf(node));
+        values.put(prefix + "id", Integer.toString(node - kind.first()));
+        values.put(prefix + "id+1", Integer.toString(node - kind.first() + 1));
+        values.put(prefix + "host", kind.nameOf(node));
         return values;
     }
 
@@ -97,6 +123,9 @@ final class Placeholders {
             String value = match.group(1) == null ? "${" : values.get(match.group(1));
             if (value == null) {
                 throw new IllegalArgumentException(option + " has the unknown placeholder " + match.group()
+                        + Suggestions.closest(match.group(1), List.copyOf(values.keySet()))
+                                .map(name -> " (did you mean ${" + name + "}?)")
+                                .orElse("")
                         + "; define it in options.variables, or write $" + match.group() + " for the text itself"
                         + (values.isEmpty() ? "" : ". Known: " + String.join(", ", values.keySet())));
             }

@@ -3,10 +3,12 @@ package dev.lockstep.server;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.Unquoted;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.OptionChecks;
 import dev.lockstep.threads.JvmOptions;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param jvmOptions the options of the JVM of each server and client; null for none
  * @param environment the environment variables of each server and client; null for none
  * @param spinLimit how long a thread may run without waiting; null for the default of the runtime
+ * @param kinds the kinds of node by name, in the order of their ids; null if all servers are alike
+ * @param service the kind that clients connect to and that votes; null for the first with an address, or else the first
  */
 @Internal
 public record ServerOptions(
@@ -51,7 +55,10 @@ public record ServerOptions(
         List<Integer> voters,
         @Nullable List<String> jvmOptions,
         @Unquoted @Nullable Map<String, String> environment,
-        @Nullable Duration spinLimit) {
+        @Nullable Duration spinLimit,
+        @Nullable Map<String, KindOptions> kinds,
+        @Nullable String service)
+        implements NodeKinds.Source {
 
     static final ServerOptions DEFAULTS = new ServerOptions(
             List.of(),
@@ -62,7 +69,7 @@ public record ServerOptions(
             new TreeMap<>(),
             new TreeMap<>(),
             new Client("", new TreeMap<>(), false, Duration.ofSeconds(2), 4),
-            new Log("", List.of()),
+            Log.defaults(),
             0,
             Duration.ofSeconds(10),
             0,
@@ -70,6 +77,8 @@ public record ServerOptions(
             0,
             true,
             List.of(),
+            null,
+            null,
             null,
             null,
             null);
@@ -110,6 +119,11 @@ public record ServerOptions(
             forbidden.forEach(pattern -> requirePattern("forbidden", pattern));
         }
 
+        /** Returns no patterns. */
+        public static Log defaults() {
+            return new Log("", List.of());
+        }
+
         private static void requirePattern(String name, String pattern) {
             try {
                 var unused = Pattern.compile(pattern);
@@ -131,7 +145,9 @@ public record ServerOptions(
         voters = List.copyOf(voters);
         // null is not written, so a scenario without these options keeps its hash
         jvmOptions = jvmOptions == null || jvmOptions.isEmpty() ? null : List.copyOf(jvmOptions);
-        environment = environment == null || environment.isEmpty() ? null : sorted(environment);
+        environment = sortedOrNull(environment);
+        kinds = kinds == null || kinds.isEmpty() ? null : Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
+        Kinds.validate(kinds, service);
         if (spinLimit != null) {
             OptionChecks.requirePositive("spinLimit", spinLimit);
         }
@@ -166,12 +182,19 @@ public record ServerOptions(
                 voters,
                 jvmOptions,
                 environment,
-                spinLimit);
+                spinLimit,
+                kinds,
+                service);
+    }
+
+    @Override
+    public NodeKinds nodeKinds() {
+        return new Kinds(this).ids();
     }
 
     /** Returns the JVM options of a node. */
     public JvmOptions jvmOptionsOf(int node, int servers) {
-        return JvmOptions.parse(jvmOptions(Placeholders.of(variables, node, servers)));
+        return JvmOptions.parse(jvmOptions(Placeholders.of(this, node, servers)));
     }
 
     List<String> jvmOptions(Placeholders placeholders) {
@@ -180,6 +203,10 @@ public record ServerOptions(
 
     Map<String, String> environment(Placeholders placeholders) {
         return environment == null ? Collections.emptyMap() : placeholders.expand("environment", environment);
+    }
+
+    static @Nullable Map<String, String> sortedOrNull(@Nullable Map<String, String> map) {
+        return map == null || map.isEmpty() ? null : sorted(map);
     }
 
     private static Map<String, String> sorted(Map<String, String> map) {

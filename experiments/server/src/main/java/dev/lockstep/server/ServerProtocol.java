@@ -1,8 +1,13 @@
 package dev.lockstep.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.Comparators;
+import com.google.common.io.Resources;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
@@ -10,6 +15,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
@@ -23,14 +29,17 @@ import dev.lockstep.server.real.ChildProcesses;
 import dev.lockstep.server.real.Launch;
 import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.JvmOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a whole server, unmodified. Servers and clients are processes that have only sockets, files and a log. */
@@ -38,6 +47,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProtocol
         implements Protocol<ServerOptions>, ExternalSystem<ServerOptions>, ProcessCluster.Source {
     private static final List<String> RESERVED = List.of("id", "id+1", "host", "servers");
+    private static final List<String> SERVICES = List.of("kafka", "zookeeper");
+
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
     @Override
@@ -58,22 +69,56 @@ public final class ServerProtocol
     /** Reads no jars, so that a stored scenario can be shown on a machine that lacks them. */
     @Override
     public void validate(ServerOptions options, Cluster cluster) {
+        Kinds kinds = new Kinds(options);
+        if (!kinds.ids().isEmpty() && kinds.ids().nodes() != cluster.replicas()) {
+            throw new IllegalArgumentException(
+                    "kinds have " + kinds.ids().nodes() + " nodes in total, but the scenario has " + cluster.replicas()
+                            + " in each group; omit the field nodes");
+        }
+        int servers = servers(options, cluster);
+        if (!options.voters().isEmpty()) {
+            new FixedVoters(options.voters()).validate(options.quorum(), new Cluster(servers, 0));
+        } else if (options.quorum() > servers) {
+            throw new IllegalArgumentException("quorum=" + options.quorum() + " must be at most nodes=" + servers);
+        }
+        if (kinds.ids().isEmpty()) {
+            validateLaunch(options, 0, cluster);
+        } else if (cluster.clients() > 0) {
+            validateLaunch(kinds.optionsOf(cluster.replicas()), cluster.replicas(), cluster);
+        }
+        for (NodeKinds.Kind kind : kinds.ids().all()) {
+            try {
+                ServerOptions own = kinds.optionsOf(kind.first());
+                if (own.mainClass().isBlank()) {
+                    List<String> others = kinds.ids().names().stream()
+                            .filter(name -> !name.equals(kind.name()))
+                            .toList();
+                    throw new IllegalArgumentException(
+                            "mainClass is missing, must be given unless the kind includes a service"
+                                    + Suggestions.didYouMean(kind.name(), others));
+                }
+                validateLaunch(own, kind.first(), cluster);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("kinds." + kind.name() + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static int servers(ServerOptions options, Cluster cluster) {
+        return cluster.withKinds(options.nodeKinds()).servers();
+    }
+
+    private static void validateLaunch(ServerOptions options, int node, Cluster cluster) {
         for (String name : options.variables().keySet()) {
             if (RESERVED.contains(name) || name.startsWith("each.")) {
                 throw new IllegalArgumentException("variables." + name + " must not redefine a built-in placeholder");
             }
         }
-        if (!options.voters().isEmpty()) {
-            new FixedVoters(options.voters()).validate(options.quorum(), cluster);
-        } else if (options.quorum() > cluster.replicas()) {
-            throw new IllegalArgumentException(
-                    "quorum=" + options.quorum() + " must be at most nodes=" + cluster.replicas());
-        }
-        Placeholders placeholders = Placeholders.of(options.variables(), 0, cluster.replicas());
+        Placeholders placeholders = Placeholders.of(options, node, cluster.replicas());
         var unusedJars = Placeholders.of(options.variables()).expand("jars", options.jars());
         var unusedCommand = command(options, placeholders);
         var unusedProperties = placeholders.expand("properties", options.properties());
-        var unusedJvmOptions = options.jvmOptionsOf(0, cluster.replicas());
+        var unusedJvmOptions = options.jvmOptionsOf(node, cluster.replicas());
         options.environment(placeholders).forEach(JvmOptions::requireVariable);
         var unusedSettings =
                 placeholders.expand("client.settings", options.client().settings());
@@ -85,9 +130,11 @@ public final class ServerProtocol
         requireSame("client", options.client(), ofReplica.client());
         requireSame("log", options.log(), ofReplica.log());
         requireSame("quorum", options.quorum(), ofReplica.quorum());
+        requireSame("kinds", String.valueOf(options.kinds()), String.valueOf(ofReplica.kinds()));
+        requireSame("service", String.valueOf(options.service()), String.valueOf(ofReplica.service()));
         requireSame("voters", options.voters(), ofReplica.voters());
         requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
-        String templates = templatesOfServers(ofReplica);
+        String templates = OptionNotes.templatesOfServers(ofReplica);
         ofReplica.variables().forEach((name, value) -> {
             if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
                 throw new IllegalArgumentException(
@@ -97,39 +144,9 @@ public final class ServerProtocol
         });
     }
 
-    private static String templatesOfServers(ServerOptions options) {
-        return List.of(
-                        options.jars(),
-                        options.mainClass(),
-                        options.arguments(),
-                        String.valueOf(options.jvmOptions()),
-                        String.valueOf(options.environment()),
-                        options.properties(),
-                        options.files(),
-                        options.resources(),
-                        options.variables())
-                .toString();
-    }
-
     @Override
     public List<String> notes(ServerOptions options, String overrides) {
-        List<String> notes = new ArrayList<>();
-        String templates = (templatesOfServers(options) + options.client().settings() + overrides).replace("$${", "");
-        options.variables().forEach((name, value) -> {
-            if (!templates.contains("${" + name + "}")) {
-                notes.add("options.variables." + name + " has no effect: no option contains ${" + name + "}");
-            }
-            if (options.variables().keySet().stream().anyMatch(other -> value.contains("${" + other + "}"))) {
-                notes.add("options.variables." + name + "=" + value
-                        + " is used as it is: a variable cannot refer to another");
-            }
-        });
-        LogPattern.note("options.log.leader", options.log().leader()).ifPresent(notes::add);
-        options.log()
-                .forbidden()
-                .forEach(pattern ->
-                        LogPattern.note("options.log.forbidden", pattern).ifPresent(notes::add));
-        return notes;
+        return OptionNotes.of(options, overrides);
     }
 
     private static void requireSame(String option, Object ofScenario, Object ofReplica) {
@@ -140,33 +157,58 @@ public final class ServerProtocol
     }
 
     @Override
+    public Map<String, String> services() {
+        Map<String, String> texts = new TreeMap<>();
+        for (String name : SERVICES) {
+            try {
+                texts.put(
+                        name,
+                        Resources.toString(
+                                Resources.getResource(ServerProtocol.class, "services/" + name + ".yaml"), UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return texts;
+    }
+
+    @Override
+    public ServerOptions optionsOf(ServerOptions options, int replica) {
+        return new Kinds(options).optionsOf(replica);
+    }
+
+    @Override
     public boolean stopsGracefully() {
         return true;
     }
 
     @Override
-    public Node replica(ServerOptions options, Cluster cluster, NodeContext context) {
+    public Node replica(ServerOptions common, Cluster cluster, NodeContext context) {
+        ServerOptions options = optionsOf(common, context.id());
         requireMainClass(options);
-        Placeholders placeholders = Placeholders.of(options.variables(), context.id(), cluster.replicas());
+        Placeholders placeholders = Placeholders.of(options, context.id(), cluster.replicas());
         return node(
                 GuestProgram.of(ServerProcess.class, command(options, placeholders)), options, cluster, placeholders);
     }
 
     @Override
-    public Node client(ServerOptions options, Cluster cluster, NodeContext context) {
-        Placeholders placeholders = Placeholders.of(options.variables(), context.id(), cluster.replicas());
-        ClientPlan plan = plan(options, cluster, context.id(), placeholders);
+    public Node client(ServerOptions common, Cluster cluster, NodeContext context) {
+        ServerOptions options = optionsOf(common, context.id());
+        Placeholders placeholders = Placeholders.of(options, context.id(), cluster.replicas());
+        ClientPlan plan = plan(options, context.id(), placeholders);
         return node(GuestProgram.of(ClientProcess.class, plan), options, cluster, placeholders);
     }
 
     @Override
     public ProcessCluster processes(ProcessCluster.Setup setup) {
         return new ChildProcesses(
-                setup, (node, options) -> launch((ServerOptions) options, setup.cluster(), node), ExitReporter::new);
+                setup,
+                (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
+                ExitReporter::new);
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
-        Placeholders placeholders = Placeholders.of(options.variables(), node, cluster.replicas());
+        Placeholders placeholders = Placeholders.of(options, node, cluster.replicas());
         List<String> jvmOptions =
                 new ArrayList<>(options.jvmOptionsOf(node, cluster.replicas()).forRealProcess());
         placeholders
@@ -174,7 +216,7 @@ public final class ServerProtocol
                 .forEach((name, value) -> jvmOptions.add("-D" + name + "=" + value));
         Map<String, String> environment = options.environment(placeholders);
         if (cluster.isClient(node)) {
-            ClientPlan plan = plan(options, cluster, node, placeholders);
+            ClientPlan plan = plan(options, node, placeholders);
             return new Launch(classPath(options), jvmOptions, environment, plan.className(), Frames.of(plan));
         }
         requireMainClass(options);
@@ -182,12 +224,10 @@ public final class ServerProtocol
         return new Launch(classPath(options), jvmOptions, environment, command.mainClass(), Frames.of(command));
     }
 
-    private static ClientPlan plan(ServerOptions options, Cluster cluster, int node, Placeholders placeholders) {
+    private static ClientPlan plan(ServerOptions options, int node, Placeholders placeholders) {
         ServerOptions.Client client = options.client();
         require("client.className", client.className(), "a class that implements " + ServerClient.class.getName());
-        List<String> servers = IntStream.range(0, cluster.replicas())
-                .mapToObj(Placeholders::hostOf)
-                .toList();
+        List<String> servers = placeholders.hosts();
         ClientConfig config = new ClientConfig(
                 node,
                 client.bound() ? List.of(servers.get(node % servers.size())) : servers,
@@ -229,7 +269,7 @@ public final class ServerProtocol
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
         return new ExitReporter(launched(program, options, placeholders)
-                .withHosts(cluster.size())
+                .withHosts(cluster.size(), options.nodeKinds().nodeNames())
                 .withPreemption(options.preemption())
                 .withSocketBuffer(options.socketBufferBytes())
                 .withShortTransfers(options.shortTransfers())
@@ -253,7 +293,7 @@ public final class ServerProtocol
 
     @Override
     public List<String> launchNotes(ServerOptions options, Cluster cluster) {
-        return options.jvmOptionsOf(0, cluster.replicas()).notes().stream()
+        return optionsOf(options, 0).jvmOptionsOf(0, cluster.replicas()).notes().stream()
                 .map(note -> "options.jvmOptions: " + note)
                 .toList();
     }
@@ -270,18 +310,19 @@ public final class ServerProtocol
 
     @Override
     public List<Invariant> invariants(ServerOptions options, Cluster cluster) {
-        Invariant forbidden = new ForbiddenLogLines(options.log().forbidden(), cluster);
+        Kinds kinds = new Kinds(options);
+        Invariant forbidden = new ForbiddenLogLines(node -> kinds.logOf(node).forbidden(), cluster);
         Invariant finalReads = new FinalReadsCheck(cluster, options.finalReads());
-        return options.log().leader().isEmpty()
+        String leader = kinds.logOf(0).leader();
+        return leader.isEmpty()
                 ? List.of(forbidden, finalReads)
-                : List.of(forbidden, finalReads, new LeaderLogged(options.log().leader(), cluster));
+                : List.of(forbidden, finalReads, new LeaderLogged(leader, cluster));
     }
 
     @Override
     public Roles roles(ServerOptions options, Cluster cluster) {
-        return options.log().leader().isEmpty()
-                ? Roles.NONE
-                : new LoggedLeader(options.log().leader(), cluster);
+        Kinds kinds = new Kinds(options);
+        return LoggedLeader.of(node -> kinds.logOf(node).leader(), cluster);
     }
 
     @Override
@@ -292,7 +333,7 @@ public final class ServerProtocol
     @Override
     public Set<OperationKind> operationsWith(ServerOptions options) {
         try {
-            return ClientOperations.of(options.client().className(), classPath(options));
+            return ClientOperations.of(options.client().className(), classPath(new Kinds(options).optionsOf(-1)));
         } catch (InvalidInputException reportedWhenTheRunStarts) {
             return operations();
         }
@@ -306,14 +347,18 @@ public final class ServerProtocol
     @Override
     public int quorum(ServerOptions options, Cluster cluster) {
         int voters = options.voters().isEmpty()
-                ? cluster.replicas()
+                ? servers(options, cluster)
                 : options.voters().size();
         return options.quorum() == 0 ? voters / 2 + 1 : options.quorum();
     }
 
     @Override
     public @Nullable QuorumRule quorumRule(ServerOptions options, Cluster cluster) {
-        return options.voters().isEmpty() ? null : new FixedVoters(options.voters());
+        if (!options.voters().isEmpty()) {
+            return new FixedVoters(options.voters());
+        }
+        List<NodeKinds.Kind> kinds = options.nodeKinds().all();
+        return kinds.size() > 1 ? FixedVoters.of(kinds.get(0)) : null;
     }
 
     /** A bound client is not served while its own server is down. */
@@ -325,10 +370,14 @@ public final class ServerProtocol
                 : EnumSet.noneOf(PermanentFault.class);
     }
 
-    /** The server's own timeouts are unknown. Its failover fits into the client's, so its heartbeats are much shorter. */
+    /** The server's own timeouts are unknown. Its failover fits into the client's, or that of its kind, so its heartbeats are much shorter. */
     @Override
     public List<Duration> timeouts(ServerOptions options) {
-        Duration timeout = options.client().timeout();
+        Kinds kinds = new Kinds(options);
+        Duration timeout = kinds.ids().names().stream()
+                .map(name -> kinds.get(name).timeout())
+                .filter(Objects::nonNull)
+                .reduce(options.client().timeout(), Comparators::max);
         return List.of(timeout.dividedBy(HEARTBEATS_PER_TIMEOUT), timeout);
     }
 
@@ -357,6 +406,6 @@ public final class ServerProtocol
 
     @Override
     public Duration finalPhase(ServerOptions options) {
-        return options.finalReads();
+        return options.kinds() != null && options.client().className().isEmpty() ? Duration.ZERO : options.finalReads();
     }
 }

@@ -3,12 +3,14 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.lockstep.data.RecordCopy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PlaceholdersTest {
-    private final Placeholders second = Placeholders.of(Map.of("port", "$1"), 1, 2);
+    private final Placeholders second =
+            Placeholders.of(RecordCopy.with(ServerOptions.DEFAULTS, "variables", Map.of("port", "$1")), 1, 2);
 
     @Test
     void replacesTheNodesValuesAndTheUsersVariables() {

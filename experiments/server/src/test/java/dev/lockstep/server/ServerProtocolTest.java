@@ -183,7 +183,7 @@ final class ServerProtocolTest {
 
     @Test
     void forbiddenLinesAreUndecidedIfOnlyClientsLog() {
-        ForbiddenLogLines check = new ForbiddenLogLines(List.of("mismatch"), new Cluster(3, 2));
+        ForbiddenLogLines check = new ForbiddenLogLines(node -> List.of("mismatch"), new Cluster(3, 2));
         LogLine line = new LogLine(LogLine.Level.INFO, "logger", "main", "started");
 
         check.observe(0, 3, line);
@@ -252,7 +252,7 @@ final class ServerProtocolTest {
         "ERROR, WARN, false"
     })
     void aForbiddenPatternMayNameALevel(String pattern, LogLine.Level level, boolean isForbidden) {
-        ForbiddenLogLines check = new ForbiddenLogLines(List.of(pattern), new Cluster(1, 1));
+        ForbiddenLogLines check = new ForbiddenLogLines(node -> List.of(pattern), new Cluster(1, 1));
 
         Throwable thrown =
                 catchThrowable(() -> check.observe(0, 0, new LogLine(level, "store", "main", "disk failed")));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /**
@@ -81,7 +82,7 @@ public final class ClassPathEntries {
      */
     public static JsonNode locate(JsonNode options, Path scenarioFile) {
         JsonNode copy = options.deepCopy();
-        if (copy.path(OPTION) instanceof ArrayNode entries) {
+        for (ArrayNode entries : listsIn(copy)) {
             for (int i = 0; i < entries.size(); i++) {
                 if (entries.get(i).isTextual()) {
                     entries.set(i, locate("options." + OPTION, entries.get(i).textValue(), scenarioFile));
@@ -89,6 +90,15 @@ public final class ClassPathEntries {
             }
         }
         return copy;
+    }
+
+    /** Returns the lists of entries in a tree of options: its own, and that of each kind of node. */
+    public static List<ArrayNode> listsIn(JsonNode options) {
+        return Stream.concat(Stream.of(options), options.path("kinds").valueStream())
+                .map(owner -> owner.path(OPTION))
+                .filter(JsonNode::isArray)
+                .map(ArrayNode.class::cast)
+                .toList();
     }
 
     private static String locate(String field, String entry, Path document) {

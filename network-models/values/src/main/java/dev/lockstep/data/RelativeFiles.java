@@ -46,7 +46,12 @@ public final class RelativeFiles {
 
     /** Reads the file that any field names, from the working directory or next to the document, if there is one. */
     public static String read(String field, String name, @Nullable Path document) {
-        return TextFiles.read(field, document == null ? name : new RelativeFiles(document, true).find(field, name));
+        return TextFiles.read(field, locate(field, name, document));
+    }
+
+    /** Returns the path of the file that {@link #read} reads. */
+    public static String locate(String field, String name, @Nullable Path document) {
+        return document == null ? name : new RelativeFiles(document, true).find(field, name);
     }
 
     private void resolve(String path, String name, JsonNode tree) {

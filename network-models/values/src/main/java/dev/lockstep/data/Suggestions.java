@@ -58,4 +58,11 @@ public final class Suggestions {
     public static String unknown(String name, List<String> known) {
         return name + " " + isUnknown(name, known);
     }
+
+    /** Returns a clause that suggests the {@link #closest} name, or an empty string. */
+    public static String didYouMean(String name, List<String> known) {
+        return closest(name, known)
+                .map(other -> "; did you mean " + other + "?")
+                .orElse("");
+    }
 }

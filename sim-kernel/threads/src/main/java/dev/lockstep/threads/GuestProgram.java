@@ -158,7 +158,13 @@ public final class GuestProgram {
      * @throws IllegalArgumentException if {@code count} is negative or above 65,534
      */
     public GuestProgram withHosts(int count) {
-        return with(new TcpSettings(count, tcp.bufferBytes(), tcp.shortOneIn()));
+        return withHosts(count, List.of());
+    }
+
+    /** Like {@link #withHosts(int)}, and gives the first hosts these names. */
+    @Internal
+    public GuestProgram withHosts(int count, List<String> names) {
+        return with(new TcpSettings(count, tcp.bufferBytes(), tcp.shortOneIn(), names));
     }
 
     /**
@@ -168,7 +174,7 @@ public final class GuestProgram {
      * @throws IllegalArgumentException if {@code bytes} is not between 1 and 256 MiB
      */
     public GuestProgram withSocketBuffer(int bytes) {
-        return with(new TcpSettings(tcp.hosts(), bytes, tcp.shortOneIn()));
+        return with(new TcpSettings(tcp.hosts(), bytes, tcp.shortOneIn(), tcp.names()));
     }
 
     /**
@@ -179,7 +185,7 @@ public final class GuestProgram {
      * @throws IllegalArgumentException if {@code oneIn} is negative
      */
     public GuestProgram withShortTransfers(int oneIn) {
-        return with(new TcpSettings(tcp.hosts(), tcp.bufferBytes(), oneIn));
+        return with(new TcpSettings(tcp.hosts(), tcp.bufferBytes(), oneIn, tcp.names()));
     }
 
     /**

@@ -394,7 +394,8 @@ final class RunComponents implements CheckedRun {
      * returns.
      */
     void installOn(Host host, IntFunction<Host> hostOfClient) {
-        targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
+        targets = new CommonRoles(
+                succession, GroupIds.of(scenario.groups(), cluster).one(), host);
         interceptors.setGracefulReplicas(stopsGracefully() ? cluster.replicas() : 0);
         connections.start(hostOfClient);
         if (detector != null) {

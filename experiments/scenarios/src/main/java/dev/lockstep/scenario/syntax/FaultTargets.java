@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the targets of a fault in a scenario file: ids, roles, regions, machines, {@code all}, {@code clients}, or a list of
+ * Parses the targets of a fault in a scenario file: ids, roles, kinds, regions, machines, {@code all}, {@code clients}, or a list of
  * these.
  */
 final class FaultTargets {
@@ -57,7 +57,7 @@ final class FaultTargets {
         this.ids = GroupIds.of(scenario.groups(), cluster);
         this.group = NO_GROUP;
         this.regions = new RegionTargets(scenario.network().topology(), cluster);
-        this.roles = new ArrayList<>(CommonRoles.targets(scenario.deployment().roles()));
+        this.roles = new ArrayList<>(CommonRoles.targets(scenario.deployment().roles(), cluster.kinds()));
         if (isInjected) {
             roles.addAll(List.of(Trigger.SELF.toString(), Trigger.PEER.toString()));
         }
@@ -155,9 +155,13 @@ final class FaultTargets {
         if (!item.isValueNode() || item.isNull() || item.asText().isBlank()) {
             throw unknown(field, item.toString());
         }
-        String text = item.asText().strip();
+        String text = withoutService(item.asText().strip());
         if (MACHINE_FIELDS.contains(field)) {
             return machines(field, text);
+        }
+        List<Integer> ofKind = cluster.kinds().select(text, hasGroup() ? 1 : ids.groups());
+        if (!ofKind.isEmpty()) {
+            return ofKind.stream().flatMap(id -> range(id, id + 1).stream()).toList();
         } else if (isRegion(text)) {
             return region(field, text, withClients);
         }
@@ -174,6 +178,13 @@ final class FaultTargets {
             return clients(field);
         }
         throw unknown(field, text);
+    }
+
+    /** Returns {@code leader} for {@code zookeeper leader}, if that kind is the service, and likewise {@code follower}. */
+    private String withoutService(String text) {
+        return cluster.kindOf(0)
+                .map(service -> text.replaceFirst("^" + service.name() + " (?=(leader|follower)$)", ""))
+                .orElse(text);
     }
 
     /** Reads a target such as {@code {region: west}}, {@code {machine: 3}} or {@code {node: leader, group: 7}}. */
@@ -237,6 +248,7 @@ final class FaultTargets {
         return !text.isBlank()
                 && NodeTarget.of(text).isRole()
                 && !roles.contains(text)
+                && cluster.kinds().named(text).isEmpty()
                 && !regions.matching(text).isEmpty();
     }
 
@@ -257,13 +269,14 @@ final class FaultTargets {
     private IllegalArgumentException unknown(String field, String text) {
         List<String> names = new ArrayList<>(roles);
         names.addAll(regions.names());
+        List<String> kinds = cluster.kinds().names();
+        names.addAll(kinds);
         return new IllegalArgumentException(field + "=" + text + " must be a node id from 0 to " + (scope().size() - 1)
                 + (hasGroup() ? " within the group" : "") + ", all, clients, or one of these roles: "
                 + String.join(", ", roles)
+                + (kinds.isEmpty() ? "" : "; or one of these kinds: " + String.join(", ", kinds))
                 + (regions.names().isEmpty() ? "" : "; or one of these regions: " + String.join(", ", regions.names()))
-                + Suggestions.closest(text, names)
-                        .map(name -> "; did you mean " + name + "?")
-                        .orElse(""));
+                + Suggestions.didYouMean(text, names));
     }
 
     private static List<JsonNode> items(JsonNode value) {

@@ -40,7 +40,7 @@ public final class ScenarioValidation {
             throw new IllegalArgumentException("network.topology.regions: " + e.getMessage(), e);
         }
         Deployment<?> deployment = scenario.deployment();
-        List<String> targets = CommonRoles.targets(deployment.roles());
+        List<String> targets = CommonRoles.targets(deployment.roles(), cluster.kinds());
         scenario.faults().validate(cluster, targets, new Behaviours(deployment.behaviours()));
         scenario.faults().requireGroups(scenario.groups());
         FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());

@@ -63,8 +63,19 @@ public final class SchemaGenerator {
                 .withObjectProperty(NodeOverride.class.getSimpleName())
                 .withObjectProperty("properties")
                 .set(Presets.SETTINGS, settings);
+        allowKinds(types.definitions());
         schema.set("$defs", types.definitions());
         return schema;
+    }
+
+    /** Adds what {@link KindExpansion} removes. */
+    private static void allowKinds(ObjectNode definitions) {
+        ObjectNode nodes = definitions.withObject("/NodeOverride/properties/nodes");
+        nodes.putArray("type").add("array").add("string");
+        nodes.putObject("items").putArray("type").add("integer").add("string");
+        if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
+            kind.putObject(KindExpansion.INCLUDE).put("type", "string");
+        }
     }
 
     private static void widenOverride(ObjectNode override) {

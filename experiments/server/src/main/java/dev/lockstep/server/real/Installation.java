@@ -58,7 +58,10 @@ final class Installation {
         List<String> hosts = new ArrayList<>(List.of("127.0.0.1 localhost"));
         for (int node = 0; node < setup.cluster().size(); node++) {
             InetAddress address = subnet.address(node);
-            hosts.add(address.getHostAddress() + " " + address.getHostName());
+            String ofKind = setup.cluster().kindOf(node).isPresent()
+                    ? " " + setup.cluster().nameOf(node)
+                    : "";
+            hosts.add(address.getHostAddress() + ofKind + " " + address.getHostName());
             Files.createDirectories(root(node).resolve("tmp"));
             // a process can see the real name of its working directory, and may sync the parents in that name
             Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));

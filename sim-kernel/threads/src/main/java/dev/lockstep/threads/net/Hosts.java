@@ -7,6 +7,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,12 @@ public final class Hosts {
 
     /** Returns the name of the calling guest's node. */
     public static String localName() {
-        return PREFIX + Incarnation.current().node();
+        return nameOf(Incarnation.current().node());
+    }
+
+    private static String nameOf(int node) {
+        List<String> names = settings().names();
+        return node < names.size() ? names.get(node) : PREFIX + node;
     }
 
     /** Resolves literals, {@code localhost}, the node's own name and the names of the program's hosts. */
@@ -42,6 +48,10 @@ public final class Hosts {
             return named("localhost", LOOPBACK);
         }
         int hosts = count();
+        int byName = settings().names().indexOf(host);
+        if (byName >= 0) {
+            return named(host, addressOf(byName));
+        }
         if (NODE_NAME.matcher(host).matches()) {
             int node = Integer.parseInt(host.substring(PREFIX.length()));
             if (node < hosts) {
@@ -71,7 +81,7 @@ public final class Hosts {
     public static String nameOf(InetSocketAddress address) {
         String name = address.getHostString();
         int node = address.isUnresolved() ? -1 : nodeOf(toInt(address.getAddress()), count());
-        return node >= 0 && InetAddresses.isInetAddress(name) ? PREFIX + node : name;
+        return node >= 0 && InetAddresses.isInetAddress(name) ? nameOf(node) : name;
     }
 
     /** Returns whether the address has a name that no host has. */
@@ -81,17 +91,23 @@ public final class Hosts {
 
     static UnknownHostException unknown(String host) {
         int hosts = count();
+        List<String> names = settings().names();
         // guests log and send this message, so it is part of the runs of programs without hosts
         return new UnknownHostException(
                 hosts == 0
                         ? host + ": simulated nodes have no name service"
-                        : host + ": the simulated hosts are " + PREFIX + "0 to " + PREFIX + (hosts - 1));
+                        : host + ": the simulated hosts are "
+                                + (names.isEmpty()
+                                        ? PREFIX + "0 to " + PREFIX + (hosts - 1)
+                                        : String.join(", ", names)));
     }
 
     static int count() {
-        return Incarnation.current()
-                .service(TcpSettings.class, () -> TcpSettings.DEFAULT)
-                .hosts();
+        return settings().hosts();
+    }
+
+    private static TcpSettings settings() {
+        return Incarnation.current().service(TcpSettings.class, () -> TcpSettings.DEFAULT);
     }
 
     static int addressOf(int node) {
