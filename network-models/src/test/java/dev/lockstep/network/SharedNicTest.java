@@ -10,6 +10,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.InitialRecords;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.protocol.Places;
 import dev.lockstep.random.Distribution;
@@ -37,7 +38,7 @@ class SharedNicTest {
     }
 
     private final Cluster cluster =
-            new Cluster(REPLICAS, 1, Places.ONE, InitialRecords.NONE, new Placement(1, REPLICAS, 1, 1));
+            new Cluster(REPLICAS, 1, Places.ONE, InitialRecords.NONE, new Placement(1, REPLICAS, 1, 1), NodeKinds.NONE);
     private final ModeledNetwork network = new ModeledNetwork(
             NetworkConfig.defaults()
                     .withDatagrams()
