@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Create a Maven or Gradle project for your own protocol or server.",
+            "Create a Maven or Gradle project for your own protocol, server or application.",
             "By default, it contains a quorum register in one file, a scenario, step tests, a property and an experiment.",
             "The protocol and its Java package are named after the directory."
         })
@@ -39,8 +39,9 @@ public final class InitCommand extends Subcommand {
             names = "--template",
             paramLabel = "KIND",
             description =
-                    "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register)"
-                            + " or server (a small server with sockets and files, and its client). Default: protocol.")
+                    "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register),"
+                            + " server (a small server with sockets and files, and its client)"
+                            + " or application (workers that use a lock in ZooKeeper). Default: protocol.")
     private ProjectKind kind = ProjectKind.PROTOCOL;
 
     /** Creates a command that prints to the given terminal. */

@@ -38,7 +38,16 @@ enum ProjectKind {
                     ".gitignore",
                     "src/main/java/@PACKAGE_PATH@/KeyValueServer.java",
                     "src/main/java/@PACKAGE_PATH@/KeyValueClient.java",
-                    "src/test/java/@PACKAGE_PATH@/ScenarioTest.java"));
+                    "src/test/java/@PACKAGE_PATH@/ScenarioTest.java")),
+    APPLICATION(
+            "application",
+            ImmutableList.of(
+                    "README.md",
+                    "scenario.yaml",
+                    ".gitignore",
+                    "src/main/java/@PACKAGE_PATH@/Worker.java",
+                    "src/main/java/@PACKAGE_PATH@/Store.java",
+                    "src/test/java/@PACKAGE_PATH@/LockTest.java"));
 
     /**
      * The files common to both build tools. Each template is named after its file, without any leading dot and with

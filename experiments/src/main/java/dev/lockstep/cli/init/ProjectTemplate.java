@@ -98,10 +98,14 @@ record ProjectTemplate(String name, ProjectKind kind) {
                 "BUILD_FILE",
                 tool.files.get(0),
                 "OUTPUT",
-                tool.outputDirectory);
+                tool.outputDirectory,
+                "CLASSES",
+                tool.classDirectory);
         Map<String, Boolean> conditions = Map.of(
                 "protocol",
-                kind != ProjectKind.SERVER,
+                kind == ProjectKind.PROTOCOL || kind == ProjectKind.REPLICATED_LOG,
+                "application",
+                kind == ProjectKind.APPLICATION,
                 "register",
                 kind == ProjectKind.PROTOCOL,
                 "replicated-log",
