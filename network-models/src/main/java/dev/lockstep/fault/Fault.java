@@ -2,6 +2,8 @@ package dev.lockstep.fault;
 
 import dev.lockstep.data.Default;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -41,6 +43,12 @@ public sealed interface Fault permits NodeFault, LinkFault, Trigger, Fault.Heal,
      */
     default String text() {
         return FaultType.handler(this).text(this);
+    }
+
+    /** Returns the {@link #text()} with the names that the nodes have in a cluster, such as {@code worker-1}. */
+    @Internal
+    default String text(Cluster cluster) {
+        return FaultText.named(this, cluster).text();
     }
 
     /**

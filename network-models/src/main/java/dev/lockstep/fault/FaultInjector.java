@@ -194,7 +194,8 @@ public final class FaultInjector {
     @Internal
     public String plannedText(int index) {
         PlanEntry entry = entries.get(index);
-        return entry.firing == null ? entry.listed.text() : "triggered " + TriggerHandler.relativeText(entry.listed);
+        Fault named = FaultText.named(entry.listed, cluster);
+        return entry.firing == null ? named.text() : "triggered " + TriggerHandler.relativeText(named);
     }
 
     /** Returns the active faults, with their roles resolved. */

@@ -36,9 +36,16 @@ final class FaultText {
         return window == null || window.isZero() ? "" : " for " + DurationText.format(window);
     }
 
+    /** Returns a copy for display in which names replace the ids, if the cluster has kinds. It cannot be injected. */
+    static Fault named(Fault fault, Cluster cluster) {
+        return cluster.kinds().isEmpty()
+                ? fault
+                : fault.aimed(target -> target.isRole() ? target : NodeTarget.role(cluster.nameOf(target.id())));
+    }
+
     /** Formats a node for use in a sentence. */
     static String subject(NodeTarget target, Cluster cluster) {
-        if (isClient(target, cluster)) {
+        if (!target.isRole()) {
             return cluster.nameOf(target.id());
         }
         return MachineTargets.isUnresolved(target) ? "the " + target : name(target);
@@ -48,7 +55,8 @@ final class FaultText {
         if (targets.size() == 1) {
             return subject(targets.get(0), cluster);
         }
-        if (targets.stream().anyMatch(target -> MachineTargets.isMachine(target) || isClient(target, cluster))) {
+        if (!cluster.kinds().isEmpty()
+                || targets.stream().anyMatch(target -> MachineTargets.isMachine(target) || isClient(target, cluster))) {
             return targets.stream().map(target -> subject(target, cluster)).collect(Collectors.joining(", "));
         }
         return targets.stream()

@@ -112,7 +112,8 @@ final class ResourceHandlers {
 
         @Override
         public String began(Fault.Overload fault, Cluster cluster) {
-            return "other work slows " + nodes(fault) + lasting(fault) + factors(fault.cpuFactor(), fault.diskFactor());
+            return "other work slows " + nodes((Fault.Overload) FaultText.named(fault, cluster)) + lasting(fault)
+                    + factors(fault.cpuFactor(), fault.diskFactor());
         }
 
         @Override

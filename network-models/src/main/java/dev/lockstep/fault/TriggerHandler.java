@@ -37,7 +37,7 @@ final class TriggerHandler extends InjectingHandler {
 
     @Override
     public String began(Trigger fault, Cluster cluster) {
-        return "a trigger is armed" + FaultText.lasting(fault) + " " + rule(fault);
+        return "a trigger is armed" + FaultText.lasting(fault) + " " + rule((Trigger) FaultText.named(fault, cluster));
     }
 
     @Override

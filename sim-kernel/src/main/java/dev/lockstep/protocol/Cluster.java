@@ -117,10 +117,22 @@ public record Cluster(
     /** Returns the name of a node in messages to the user, such as {@code node 0}, {@code worker-1} or {@code client 3}. */
     @Internal
     public String nameOf(int node) {
+        return nameOf(node, isClient(node) ? "client" : "node");
+    }
+
+    /** Returns the name of a node of a kind, and otherwise the noun with the id, such as {@code server 0}. */
+    @Internal
+    public String nameOf(int node, String noun) {
         return kindOf(node)
                 .map(kind -> kind.nameOf(node % kinds.nodes())
                         + (replicas > kinds.nodes() ? " of group " + node / kinds.nodes() : ""))
-                .orElseGet(() -> (isClient(node) ? "client " : "node ") + node);
+                .orElseGet(() -> noun + " " + node);
+    }
+
+    /** Lists nodes in brackets: by name if there are kinds, and otherwise by id. */
+    @Internal
+    public String namesOf(List<Integer> nodes) {
+        return (kinds.isEmpty() ? nodes : nodes.stream().map(this::nameOf).toList()).toString();
     }
 
     /** Sends a message to every replica. If the sender is one, it receives its copy after the current callback. */

@@ -136,7 +136,7 @@ final class ActorContext implements NodeContext, StorageHost {
         failed.fail();
         failed.add(new Emitted(
                 run.clock().nowNanos(),
-                new NodeLifecycle.Failed(RunState.violation(node, failure).detail())));
+                new NodeLifecycle.Failed(run.violation(node, failure).detail())));
         failed.close(run.clock().nowNanos());
         batch = null;
         run.handoff().add(failed);

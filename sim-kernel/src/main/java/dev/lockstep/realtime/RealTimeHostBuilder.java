@@ -31,6 +31,7 @@ public final class RealTimeHostBuilder {
     boolean deliversDirectly;
     boolean executesCryptography;
     IntFunction<TurnProbe> probes = node -> TurnProbe.NONE;
+    IntFunction<String> nodeNames = node -> "node " + node;
     LongSupplier operations = () -> 0;
     Supplier<Map<ResourceFigure, Double>> latency = Map::of;
 
@@ -70,6 +71,13 @@ public final class RealTimeHostBuilder {
     /** Sets the seed, which determines the random values of a run but not its timing. Default: 0. */
     public RealTimeHostBuilder seed(long seed) {
         this.seed = seed;
+        return this;
+    }
+
+    /** Sets the names by which violations refer to failed nodes. */
+    @Internal
+    public RealTimeHostBuilder nodeNames(IntFunction<String> names) {
+        nodeNames = names;
         return this;
     }
 

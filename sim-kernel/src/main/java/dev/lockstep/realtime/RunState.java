@@ -6,6 +6,7 @@ import dev.lockstep.host.NodeFailures;
 import dev.lockstep.node.CongestionControl;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The state that all threads of a run share: its clock, its termination state and the coordinator's queue. */
@@ -23,6 +24,7 @@ final class RunState {
     private final int runtimeRevision;
     private final CongestionControl congestionControl;
     private final int earlierRuns;
+    private final IntFunction<String> nodeNames;
     private final @Nullable NodeFailures nodeFailures;
     private final HostClock clock = new HostClock();
     private final Termination termination = new Termination();
@@ -42,6 +44,7 @@ final class RunState {
         congestionControl = builder.network.congestionControl();
         earlierRuns = builder.disks == null ? 0 : builder.disks.earlierRuns();
         nodeFailures = builder.nodeFailures;
+        nodeNames = builder.nodeNames;
         inboxLimit = builder.inboxLimit;
         whenFull = builder.whenFull;
         lagNanos = builder.deliversDirectly ? LAG_NANOS : 0;
@@ -140,8 +143,8 @@ final class RunState {
     }
 
     /** Converts a node's exception into a violation. */
-    static InvariantViolation violation(int node, Throwable cause) {
-        return FailedCode.ofNode(node, "in real time", cause);
+    InvariantViolation violation(int node, Throwable cause) {
+        return FailedCode.ofNode(node, nodeNames.apply(node), "in real time", cause);
     }
 
     /** Assigns the next node id. */

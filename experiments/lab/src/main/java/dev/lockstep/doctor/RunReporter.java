@@ -134,7 +134,8 @@ public final class RunReporter {
     private void observe(long nanos, int node, ProtocolEvent event) {
         if (event instanceof LogLine line) {
             logLines++;
-            log.add(DurationText.formatNanos(nanos) + " node " + node + " [" + line.thread() + "] " + line.text());
+            log.add(DurationText.formatNanos(nanos) + " " + scenario.cluster().nameOf(node, "node") + " ["
+                    + line.thread() + "] " + line.text());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.cluster;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
@@ -14,12 +15,14 @@ import java.util.stream.Stream;
 final class ClusterRoles implements Observer {
 
     private final String protocol;
+    private final Cluster cluster;
     private final GroupIds ids;
     private final List<Roles> groups;
 
     ClusterRoles(Scenario scenario) {
         protocol = scenario.protocol();
-        ids = GroupIds.of(scenario.groups(), scenario.cluster());
+        cluster = scenario.cluster();
+        ids = GroupIds.of(scenario.groups(), cluster);
         Deployment<?> group = Deployment.of(protocol, scenario.options(), ids.one());
         groups = Stream.generate(group::roles).limit(ids.groups()).toList();
     }
@@ -62,7 +65,7 @@ final class ClusterRoles implements Observer {
             for (String role : groups.get(group).names()) {
                 int node = holder(group, role);
                 lines.add(role + (groups.size() == 1 ? "" : " of group " + group) + ": "
-                        + (node < 0 ? "none" : "node " + node));
+                        + (node < 0 ? "none" : cluster.nameOf(node, "node")));
             }
         }
         return lines;

@@ -1,6 +1,5 @@
 package dev.lockstep.cluster;
 
-import dev.lockstep.fault.Fault;
 import dev.lockstep.kernel.Arrival;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.protocol.Cluster;
@@ -27,12 +26,16 @@ final class ClusterState {
         Simulation simulation = run.simulation();
         Cluster cluster = run.scenario().cluster();
         ClusterState state = new ClusterState();
-        state.add("nodes", List.of(upAndDown(simulation, 0, cluster.replicas())));
+        state.add("nodes", List.of(upAndDown(simulation, cluster, 0, cluster.replicas())));
         if (cluster.clients() > 0) {
-            state.add("clients", List.of(upAndDown(simulation, cluster.replicas(), cluster.size())));
+            state.add("clients", List.of(upAndDown(simulation, cluster, cluster.replicas(), cluster.size())));
         }
         state.add("roles", roles);
-        state.add("faults", stepped.activeFaults().stream().map(Fault::text).toList());
+        state.add(
+                "faults",
+                stepped.activeFaults().stream()
+                        .map(fault -> fault.text(cluster))
+                        .toList());
         state.add(
                 "rules",
                 rules.active().stream()
@@ -43,20 +46,20 @@ final class ClusterState {
         return String.join("\n", state.lines);
     }
 
-    private static String upAndDown(Simulation simulation, int from, int until) {
+    private static String upAndDown(Simulation simulation, Cluster cluster, int from, int until) {
         List<Integer> up =
                 IntStream.range(from, until).filter(simulation::isUp).boxed().toList();
         List<Integer> down = IntStream.range(from, until)
                 .filter(node -> !simulation.isUp(node))
                 .boxed()
                 .toList();
-        return "up " + shortened(up) + (down.isEmpty() ? "" : ", down " + shortened(down));
+        return "up " + shortened(up, cluster) + (down.isEmpty() ? "" : ", down " + shortened(down, cluster));
     }
 
-    private static String shortened(List<Integer> nodes) {
+    private static String shortened(List<Integer> nodes, Cluster cluster) {
         return nodes.size() <= MAX_ROWS
-                ? nodes.toString()
-                : nodes.subList(0, MAX_ROWS) + " and " + (nodes.size() - MAX_ROWS) + " more";
+                ? cluster.namesOf(nodes)
+                : cluster.namesOf(nodes.subList(0, MAX_ROWS)) + " and " + (nodes.size() - MAX_ROWS) + " more";
     }
 
     private static List<String> counted(List<Arrival> held) {

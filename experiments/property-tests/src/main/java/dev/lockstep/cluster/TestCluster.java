@@ -2,6 +2,7 @@ package dev.lockstep.cluster;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
@@ -173,7 +174,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     public int awaitLeaderOtherThan(int node) {
         int group = roles.groupOf(requireNode(node));
         if (!advance(() -> roles.leader(group) >= 0 && roles.leader(group) != node, timeLimit)) {
-            throw error("no leader other than node " + node + " was elected within " + DurationText.format(timeLimit)
+            throw error("no leader other than " + nameOf(node) + " was elected within " + DurationText.format(timeLimit)
                     + " of virtual time; some protocols replace their leader only while an operation is pending");
         }
         return roles.leader(group);
@@ -201,6 +202,22 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         }
         int node = run.targets().nodeIn(new GroupRole(role, group).toString());
         return node < 0 ? OptionalInt.empty() : OptionalInt.of(node);
+    }
+
+    /**
+     * Returns the id of a node of {@code options.kinds}, such as {@code worker-1}. With groups, it is in the first.
+     *
+     * @throws IllegalArgumentException if no node has this name
+     */
+    public int idOf(String name) {
+        List<String> names = scenario.cluster().kinds().nodeNames();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException("name="
+                    + (names.isEmpty()
+                            ? name + " needs a scenario with options.kinds"
+                            : Suggestions.unknown(name, names)));
+        }
+        return names.indexOf(name);
     }
 
     // Clients
@@ -323,7 +340,8 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
                     ? MachineTargets.selector(target).role()
                     : null;
             if (role != null && fault.at().equals(now()) && nodeIn(role).isEmpty()) {
-                throw error("no node has the role " + role + ", so this cannot be injected: " + fault.text());
+                throw error("no node has the role " + role + ", so this cannot be injected: "
+                        + fault.text(scenario.cluster()));
             }
         }
         step(() -> {
@@ -372,7 +390,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     public Node node(int id) {
         Node node = run.node(requireNode(id));
         if (node == null) {
-            throw error("node " + id + " is down, so it has no state in memory");
+            throw error(nameOf(id) + " is down, so it has no state in memory");
         }
         return node;
     }
@@ -508,6 +526,10 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
                     "node=" + node + " must be a node id from 0 to " + (simulation.nodeCount() - 1));
         }
         return node;
+    }
+
+    private String nameOf(int node) {
+        return scenario.cluster().nameOf(node, "node");
     }
 
     private int[] ids(List<Integer> nodes) {

@@ -64,12 +64,13 @@ final class FailureReport {
         List<TriedRun> shrunk = simplest.runs();
         failure = Objects.requireNonNullElse(simplest.error(), failure);
         int before = original.get(original.size() - 1).scenario().faults().size();
-        FaultPlan faults = shrunk.get(shrunk.size() - 1).scenario().faults();
+        Scenario last = shrunk.get(shrunk.size() - 1).scenario();
+        FaultPlan faults = last.faults();
         counterexample.add("faults   " + (faults.size() == 0 ? "none" : String.valueOf(faults.size()))
                 + (faults.size() == before ? "" : " of " + before + " left after shrinking")
                 + (simplest.isCutShort() ? "; shrinking did not finish" : ""));
-        faults.faults().forEach(fault -> counterexample.add("         " + Abridge.oneLine(fault.text())));
-        if (shrunk.get(shrunk.size() - 1).scenario().workload() instanceof Script script) {
+        faults.faults().forEach(fault -> counterexample.add("         " + Abridge.oneLine(fault.text(last.cluster()))));
+        if (last.workload() instanceof Script script) {
             int count = script.operations().size();
             counterexample.add("load     " + count + (count == 1 ? " operation" : " operations"));
         }

@@ -1,7 +1,6 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.DurationText;
-import dev.lockstep.fault.Fault;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class ViolationError extends AssertionError {
 
     private static List<String> steps(Scenario scenario) {
         return Stream.concat(
-                        scenario.faults().faults().stream().map(Fault::text),
+                        scenario.faults().faults().stream().map(fault -> fault.text(scenario.cluster())),
                         scenario.administration().stream()
                                 .map(action ->
                                         action.action() + (action.group() == 0 ? "" : " in group " + action.group())

@@ -143,7 +143,7 @@ final class LeakText {
                                 .isPresent())) {
             return IntStream.range(0, heaps.size())
                     .filter(node -> heaps.get(node).isEmpty())
-                    .mapToObj(node -> "server " + node)
+                    .mapToObj(node -> real.nameOf(node, "server"))
                     .collect(Collectors.joining(
                             ", ",
                             "",
@@ -181,7 +181,9 @@ final class LeakText {
                         + String.format(
                                 Locale.ROOT, " (%+,.2f MiB)", metric.getValue().doubleValue()))
                 .collect(Collectors.joining(", "));
-        return classes.isEmpty() ? Optional.empty() : Optional.of("Server " + node + " grew most in " + classes + ".");
+        return classes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(real.nameOf(node, "Server") + " grew most in " + classes + ".");
     }
 
     private Optional<String> probeCost() {
@@ -197,7 +199,7 @@ final class LeakText {
     }
 
     private String owner() {
-        return real.ranOnProcesses() ? " of server " + heaps.indexOf(worst) : "";
+        return real.ranOnProcesses() ? " of " + real.nameOf(heaps.indexOf(worst), "server") : "";
     }
 
     private boolean isComplete() {

@@ -47,7 +47,7 @@ final class ResourceTables {
                     .gap()
                     .add(machine(real, use, virtual));
         } else {
-            report.table(threads(use)).gap().add(machine(real, use, virtual));
+            report.table(threads(real, use)).gap().add(machine(real, use, virtual));
         }
     }
 
@@ -66,7 +66,7 @@ final class ResourceTables {
                 cells.add(value == null ? "" : metric.format(value.doubleValue()));
             }
             if (!cells.stream().allMatch(String::isEmpty)) {
-                cells.add(0, (node < use.replicas().size() ? "server " : "client ") + node);
+                cells.add(0, real.nameOf(node, node < use.replicas().size() ? "server" : "client"));
                 table.row(cells.toArray(String[]::new));
             }
         }
@@ -74,11 +74,11 @@ final class ResourceTables {
     }
 
     /** Returns the resource usage of each thread. */
-    private static TextTable threads(ResourceUse use) {
+    private static TextTable threads(RealResult real, ResourceUse use) {
         double seconds = use.measuredNanos() / NANOS_PER_SECOND;
         TextTable table =
                 new TextTable().text("thread").figures("CPU, s", "core usage", "allocated, MiB/s", "callbacks");
-        addReplicas(table, use.replicas(), seconds);
+        addReplicas(table, real, use.replicas(), seconds);
         if (use.clients() != null) {
             addThread(table, "clients", use.clients(), seconds, "");
         }
@@ -90,11 +90,12 @@ final class ResourceTables {
         return table;
     }
 
-    private static void addReplicas(TextTable table, List<ResourceUse.NodeUse> replicas, double seconds) {
+    private static void addReplicas(
+            TextTable table, RealResult real, List<ResourceUse.NodeUse> replicas, double seconds) {
         if (replicas.size() <= MAX_ROWS) {
             replicas.forEach(replica -> addThread(
                     table,
-                    "node " + replica.node(),
+                    real.nameOf(replica.node(), "node"),
                     replica.use(),
                     seconds,
                     ReportNumbers.integer(replica.callbacks())));
@@ -113,7 +114,7 @@ final class ResourceTables {
                 Collections.max(replicas, Comparator.comparingLong(ResourceUse.NodeUse::callbacks));
         addThread(
                 table,
-                "  the busiest, node " + busiest.node(),
+                "  the busiest, " + real.nameOf(busiest.node(), "node"),
                 busiest.use(),
                 seconds,
                 ReportNumbers.integer(busiest.callbacks()));

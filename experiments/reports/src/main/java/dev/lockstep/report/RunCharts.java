@@ -115,7 +115,10 @@ final class RunCharts {
         return Chart.of(
                 "Resource utilization",
                 ChartAxis.categories(
-                        "", nodes.stream().map(node -> "node " + node.node()).toList()),
+                        "",
+                        nodes.stream()
+                                .map(node -> RunReport.nameOf(node, result))
+                                .toList()),
                 ChartAxis.linear("utilization", "%"),
                 Stream.of(
                                 use("CPU", nodes, NodeUse::cpu),

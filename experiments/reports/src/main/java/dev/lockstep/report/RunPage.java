@@ -4,9 +4,11 @@ import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.threshold.Thresholds;
+import java.util.stream.Collectors;
 
 /** {@link RunReport} as a page, for Markdown and HTML. */
 public final class RunPage {
@@ -28,13 +30,22 @@ public final class RunPage {
                 .page(scenario.name(), scenario.description() + "\n" + setup(scenario, result), command);
     }
 
+    private static String nodes(Scenario scenario) {
+        NodeKinds kinds = scenario.cluster().kinds();
+        String clients = " and " + ReportNumbers.counted(scenario.clients(), "client");
+        return kinds.isEmpty()
+                ? ReportNumbers.counted(scenario.nodes(), "node") + clients
+                : kinds.all().stream()
+                        .map(kind -> kind.nodes() * scenario.groups() + " × " + kind.name())
+                        .collect(Collectors.joining(", ", "", scenario.clients() == 0 ? "" : clients));
+    }
+
     private static String setup(Scenario scenario, RunResult result) {
         return String.join(
                 ", ",
                 "seed " + result.seed(),
                 scenario.protocol(),
-                ReportNumbers.counted(scenario.nodes(), "node") + " and "
-                        + ReportNumbers.counted(scenario.clients(), "client")
+                nodes(scenario)
                         + (scenario.groups() > 1 ? " in " + ReportNumbers.counted(scenario.groups(), "group") : ""),
                 ReportNumbers.of(result.virtualSeconds()) + " s of virtual time");
     }

@@ -33,6 +33,7 @@ public final class RunReport {
     private static final int LISTED_FAULTS = 3;
     private static final int FAULT_WIDTH = 34;
 
+    private static final int MAX_FAULT_LINES = 20;
     private static final int SLOWEST = 3;
 
     private static final int MAX_ACTIONS = 30;
@@ -73,13 +74,15 @@ public final class RunReport {
         if (result.operations().invoked() > 0) {
             addOperations(report, result, charts);
             addTimeline(report, result, lag);
+        } else if (isApplication(result)) {
+            report.gap().textOnly(RunSummary.faults(result, MAX_FAULT_LINES));
         }
         MachineReport machines = new MachineReport(result);
         machines.addTo(report, new TimeCharts(result));
         new DecisionReport(result.decisions()).addTo(report, new TimeCharts(result));
         report.section("Administration").table(administration(result.administration()));
         if (!machines.hasMachines()) {
-            report.section("Nodes").pageOnly(charts::nodes).table(utilization(result.nodes()));
+            report.section("Nodes").pageOnly(charts::nodes).table(utilization(result));
         }
         addMetrics(report.section("Metrics"), result, new MetricLabels(metrics));
         report.section("Messages").charts(charts::messages).table(traffic(result));
@@ -96,6 +99,11 @@ public final class RunReport {
             report.findings(UndecidedText.lines(result.undecided()));
         }
         return report.verdict(Verdicts.of(result));
+    }
+
+    /** Returns whether the nodes have kinds and no client invoked an operation, so that only faults and checks matter. */
+    static boolean isApplication(RunResult result) {
+        return result.operations().invoked() == 0 && result.nodeNames() != null;
     }
 
     private static void addOperations(Report report, RunResult result, RunCharts charts) {
@@ -373,19 +381,25 @@ public final class RunReport {
         return action.reason() == null ? "done" + after : "rejected" + after + ": " + action.reason();
     }
 
-    private static TextTable utilization(List<NodeUse> nodes) {
+    private static TextTable utilization(RunResult result) {
+        List<NodeUse> nodes = result.nodes();
         TextTable table = new TextTable()
                 .text(utilizationTitle(nodes.size()))
                 .figures("CPU", "inbox, mean", "max", "NIC", "disk");
         busiest(nodes)
                 .forEach(node -> table.row(
-                        "node " + node.node(),
+                        nameOf(node, result),
                         percent(node.cpu()),
                         ReportNumbers.hundredths(node.meanInbox()),
                         ReportNumbers.integer(node.longestInbox()),
                         node.networkCard() == 0 ? "" : percent(node.networkCard()),
                         percent(node.disk())));
         return table;
+    }
+
+    static String nameOf(NodeUse node, RunResult result) {
+        List<String> names = result.nodeNames();
+        return names == null ? "node " + node.node() : names.get(node.node());
     }
 
     /** Returns all replicas if there are few, otherwise those with the highest CPU utilization, ordered by id. */

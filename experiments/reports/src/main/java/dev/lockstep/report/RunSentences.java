@@ -147,7 +147,8 @@ final class RunSentences {
         boolean isLinearizable = checked.remove(LinearizableClients.NAME);
         String properties = checked.isEmpty()
                 ? "not established by any invariant"
-                : "0 operations found lost or inconsistent, by " + String.join(", ", checked) + " after each event";
+                : (RunReport.isApplication(result) ? "no violation found" : "0 operations found lost or inconsistent")
+                        + ", by " + String.join(", ", checked) + " after each event";
         boolean isOpen = result.verdicts().get(LinearizableClients.NAME) == CheckVerdict.UNDECIDED;
         String responses = isLinearizable
                 ? "are linearizable"

@@ -232,7 +232,9 @@ final class RunSummary {
     }
 
     private void addOperations(RunResult result) {
-        if (!hasOperations(result)) {
+        if (RunReport.isApplication(result)) {
+            return;
+        } else if (!hasOperations(result)) {
             add("no client operations, so latency, throughput and availability were not measured");
             return;
         }
@@ -280,14 +282,7 @@ final class RunSummary {
 
     /** Lists the protocol's metrics, which are the main result of a run without clients. */
     private static List<String> metrics(RunResult result, int room) {
-        List<String> lines = new ArrayList<>();
-        List<String> faults = FaultWindow.effective(result.faults()).stream()
-                .map(FaultWindow::fault)
-                .toList();
-        if (!faults.isEmpty()) {
-            lines.addAll(fit(
-                    labelled("faults", ReportNumbers.integer(faults.size()) + ": " + String.join("; ", faults)), 1));
-        }
+        List<String> lines = new ArrayList<>(faults(result, RunReport.isApplication(result) ? room : 1));
         List<String> metrics = new ArrayList<>();
         result.measures().forEach((name, value) -> metrics.add(name + "=" + ReportNumbers.of(value)));
         if (!metrics.isEmpty() && room > lines.size()) {
@@ -295,6 +290,18 @@ final class RunSummary {
                     labelled("metrics", String.join("  ", metrics)), Math.min(MAX_METRIC_LINES, room - lines.size())));
         }
         return lines;
+    }
+
+    /** Lists the faults that had an effect, if there are any. */
+    static List<String> faults(RunResult result, int room) {
+        List<String> faults = FaultWindow.effective(result.faults()).stream()
+                .map(FaultWindow::fault)
+                .toList();
+        return faults.isEmpty()
+                ? List.of()
+                : fit(
+                        labelled("faults", ReportNumbers.integer(faults.size()) + ": " + String.join("; ", faults)),
+                        room);
     }
 
     private static String labelled(String label, String text) {

@@ -116,7 +116,9 @@ final class TimeCharts {
             blocks.addAll(Report.inGrid(
                     charts.map(chart -> afterWarmUp(chart, measuredFromSeconds)).toList()));
         } else {
-            blocks.add(new Prose("There were no client operations, so throughput and latency were not measured."));
+            if (!RunReport.isApplication(result)) {
+                blocks.add(new Prose("There were no client operations, so throughput and latency were not measured."));
+            }
             if (!bands.isEmpty()) {
                 TextTable table = new TextTable().text("fault");
                 bands.forEach(band -> table.row(band.label()));

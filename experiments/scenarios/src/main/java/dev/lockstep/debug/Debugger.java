@@ -4,6 +4,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -180,6 +181,12 @@ public final class Debugger implements AutoCloseable {
     @Internal
     public String name(int node) {
         return words.name(node);
+    }
+
+    /** Returns the nodes of the run. */
+    @Internal
+    public Cluster cluster() {
+        return scenario.cluster();
     }
 
     /** Describes an event with its content. */

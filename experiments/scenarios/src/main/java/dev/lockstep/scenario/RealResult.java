@@ -62,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisions the decisions of the controllers, in order
  * @param machines the utilization, leaders and load of each shared machine; null if the scenario has none
  * @param clusterOverTime the unavailable groups and the machines as time series; null without groups and machines
+ * @param nodeNames the name of each replica, such as {@code worker-1}; null unless the scenario has kinds of nodes
  */
 public record RealResult(
         String scenario,
@@ -96,7 +97,8 @@ public record RealResult(
         List<CheckResult> checks,
         @Default("[]") List<Decision> decisions,
         @Nullable List<MachineUse> machines,
-        @Nullable ClusterOverTime clusterOverTime) {
+        @Nullable ClusterOverTime clusterOverTime,
+        @Nullable List<String> nodeNames) {
 
     /** Copies the collections. If {@code checks} is empty, it is reconstructed from the verdicts. */
     @Internal
@@ -106,6 +108,7 @@ public record RealResult(
                 ? CheckResult.reconstruct(List.of(), violations, undecided, verdicts)
                 : List.copyOf(checks);
         machines = machines == null ? null : List.copyOf(machines);
+        nodeNames = nodeNames == null ? null : List.copyOf(nodeNames);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
         verdicts = ImmutableSortedMap.copyOfSorted(verdicts);
@@ -184,6 +187,7 @@ public record RealResult(
                 degradation,
                 checks,
                 List.of(),
+                null,
                 null,
                 null);
     }
@@ -400,6 +404,12 @@ public record RealResult(
         return measures.containsKey(ResourceValues.CRYPTOGRAPHY_OMITTED)
                 ? CryptographyUse.OMITTED
                 : CryptographyUse.NONE;
+    }
+
+    /** Returns the name of a node of a kind, and otherwise the noun with the id, such as {@code server 0}. */
+    @Internal
+    public String nameOf(int node, String noun) {
+        return nodeNames != null && node < nodeNames.size() ? nodeNames.get(node) : noun + " " + node;
     }
 
     /** Returns whether the nodes were processes of their own. */

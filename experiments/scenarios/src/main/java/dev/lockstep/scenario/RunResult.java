@@ -79,6 +79,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisions the decisions of the controllers, in order
  * @param machines the utilization, leaders and load of each shared machine; null if the scenario has none
  * @param clusterOverTime the unavailable groups and the machines as time series; null without groups and machines
+ * @param nodeNames the name of each replica, such as {@code worker-1}; null unless the scenario has kinds of nodes
  */
 public record RunResult(
         String scenario,
@@ -121,7 +122,8 @@ public record RunResult(
         List<CheckResult> checks,
         @Default("[]") List<Decision> decisions,
         @Nullable List<MachineUse> machines,
-        @Nullable ClusterOverTime clusterOverTime) {
+        @Nullable ClusterOverTime clusterOverTime,
+        @Nullable List<String> nodeNames) {
 
     /**
      * Copies the collections, and restores the order of maps that were read from a file. If {@code checks} is empty, it
@@ -135,6 +137,7 @@ public record RunResult(
                 : List.copyOf(checks);
         checked = List.copyOf(checked);
         machines = machines == null ? null : List.copyOf(machines);
+        nodeNames = nodeNames == null ? null : List.copyOf(nodeNames);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
         verdicts = ImmutableSortedMap.copyOfSorted(verdicts);
@@ -235,6 +238,7 @@ public record RunResult(
                 loadSteps,
                 checks,
                 List.of(),
+                null,
                 null,
                 null);
     }

@@ -156,7 +156,7 @@ final class CausalTraceBuilder {
                 .filter(change -> change.event() < candidate.observed().event())
                 .forEach(change -> holders.put(change.role(), change.node()));
         for (Map.Entry<String, Integer> holder : holders.entrySet()) {
-            String name = "node " + holder.getValue() + " ";
+            String name = recording.cluster().nameOf(holder.getValue(), "node") + " ";
             if (clause.startsWith(name)) {
                 return name.strip() + ", the " + holder.getKey() + ", " + clause.substring(name.length());
             }

@@ -58,7 +58,7 @@ final class SilenceDetector {
             return "";
         }
         long millis = Math.max(1, (timeout.timeNanos() - last[silentPeer]) / ONE_MILLI_NANOS);
-        return ", having received nothing from node " + silentPeer + " for "
+        return ", having received nothing from " + cluster.nameOf(silentPeer, "node") + " for "
                 + DurationText.formatNanos(millis * ONE_MILLI_NANOS);
     }
 }

@@ -145,6 +145,11 @@ function isRemote(run, event) {
   return run.from[event] >= 0 && run.from[event] !== run.node[event] && run.kinds[run.kind[event]].type === "MESSAGE";
 }
 
+/** Returns whether the nodes have names such as {@code worker-1}. */
+function hasKinds(run) {
+  return run.nodes[0] !== "node 0";
+}
+
 /** Marks the causal past of an event: all events that happened before it, on its node or through messages. */
 function causalPast(run, event) {
   const past = new Uint8Array(run.count);

@@ -81,7 +81,10 @@ function lanesOf(view, rows) {
 }
 
 function laneName(run, node, lanes) {
-  const name = element("span", lanes.step < 12 ? "" : lanes.step < 32 ? String(node) : run.nodes[node].replace(" ", "\n"));
+  const text = hasKinds(run) ? run.nodes[node] : lanes.step < 32 ? String(node) : run.nodes[node].replace(" ", "\n");
+  const name = element("span", lanes.step < 12 ? "" : text, hasKinds(run) ? "named" : "");
+  // the line of a vertical name is as wide as its lane, which centres it
+  name.style.lineHeight = hasKinds(run) ? lanes.step + "px" : "";
   name.title = run.nodes[node];
   name.style.width = lanes.step + "px";
   return name;

@@ -172,6 +172,9 @@ function followTimeline(view) {
   byId("in").addEventListener("click", () => zoom(view, 0.4));
   byId("out").addEventListener("click", () => zoom(view, 2.5));
   byId("all").addEventListener("click", () => (view.whole(), view.redraw()));
+  if (hasKinds(view.run)) {
+    byId("nodes").placeholder = view.run.nodes[0];
+  }
   byId("nodes").addEventListener("input", (event) => {
     view.show(nodesOf(event.target.value, view.run));
     view.redraw();
@@ -193,11 +196,13 @@ function openTimeline(view) {
   }
 }
 
-/** Parses a node list such as {@code 0-4, 7}. An empty list selects all nodes. */
+/** Parses a node list such as {@code 0-4, 7} or {@code zookeeper, worker-1}. An empty list selects all nodes. */
 function nodesOf(text, run) {
   const all = run.nodes.map((name, node) => node);
-  const wanted = new Set();
-  for (const part of text.matchAll(/(\d+)(?:\s*-\s*(\d+))?/g)) {
+  const names = hasKinds(run) ? (text.match(/[a-z][\w-]*/gi) ?? []) : [];
+  const isNamed = (node, name) => (run.nodes[node] + " ").startsWith(/-\d+$/.test(name) ? name + " " : name);
+  const wanted = new Set(all.filter((node) => names.some((name) => isNamed(node, name))));
+  for (const part of names.reduce((rest, name) => rest.replace(name, ""), text).matchAll(/(\d+)(?:\s*-\s*(\d+))?/g)) {
     const last = Math.min(part[2] === undefined ? Number(part[1]) : Number(part[2]), run.nodes.length - 1);
     for (let node = Number(part[1]); node <= last; node++) {
       wanted.add(node);

@@ -51,7 +51,8 @@ function measure(view) {
   const rows = view.strips.length === 0 ? 0 : Math.max(...view.strips) + 1;
   view.width = Math.max(80, box.width);
   view.height = Math.max(160, box.height);
-  view.left = view.width < 600 ? 58 : 92;
+  const longest = hasKinds(view.run) ? view.run.nodes.reduce((most, name) => Math.max(most, name.length), 0) : 0;
+  view.left = Math.max(view.width < 600 ? 58 : 92, Math.min(view.width / 3, 16 + 7.5 * longest));
   view.top = AXIS + rows * STRIP + 8;
   view.bottom = view.height - OVERVIEW - 10;
   view.step = (view.bottom - view.top) / Math.max(1, view.lanes.length);

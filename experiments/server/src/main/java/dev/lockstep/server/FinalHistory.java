@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /** The operation history of a linearizable system, with the final reads as its last operations. */
 final class FinalHistory {
 
+    private final Cluster cluster;
     private final LinearizableClients checker;
 
     /** The last response of each server with each value of a key. Reads are repeated while servers disagree. */
@@ -27,6 +28,7 @@ final class FinalHistory {
     private record Response(int client, long timeNanos) {}
 
     FinalHistory(Cluster cluster) {
+        this.cluster = cluster;
         checker = new LinearizableClients(cluster);
     }
 
@@ -76,7 +78,7 @@ final class FinalHistory {
         }
     }
 
-    private static InvariantViolation violation(InvariantViolation contradiction, Map<Long, FinalRead> byId) {
+    private InvariantViolation violation(InvariantViolation contradiction, Map<Long, FinalRead> byId) {
         List<Long> ids = contradiction.facts().operations();
         String key = contradiction.facts().keys().get(0);
         int server = ids.stream()
@@ -90,7 +92,7 @@ final class FinalHistory {
                 .server();
         return new InvariantViolation(
                         ExternalSystem.FINAL_READS,
-                        "server " + server + " has lost or altered a write: " + contradiction.detail())
+                        cluster.nameOf(server, "server") + " has lost or altered a write: " + contradiction.detail())
                 .rule(ExternalSystem.WRITE_LOST)
                 .nodes(server)
                 .operation(ids.stream()

@@ -195,12 +195,16 @@ final class FinalReadsCheck implements Invariant {
         boolean isOwed = (faults == Faults.NONE || faults == Faults.SETTLED) && !hasProcessFailed && !isInterrupted;
         if (isOwed && silent < cluster.servers() && lastErrors.containsKey(silent)) {
             boolean hadFaults = faults == Faults.SETTLED;
-            throw violation("server " + silent + " served no final read, although "
+            throw violation(nameOf(silent) + " served no final read, although "
                             + (hadFaults ? "all faults healed long ago: " : "there was no fault: ")
                             + lastErrors.get(silent) + logOf(silent))
                     .rule(hadFaults ? ExternalSystem.NOT_RECOVERED : ExternalSystem.UNAVAILABLE)
                     .nodes(silent);
         }
+    }
+
+    private String nameOf(int server) {
+        return cluster.nameOf(server, "server");
     }
 
     private String logOf(int server) {
@@ -212,7 +216,7 @@ final class FinalReadsCheck implements Invariant {
     private String unprovokedWarning() {
         return faults != Faults.NONE || lastWarning == null
                 ? ""
-                : "; the last warning was from server " + warnedServer + ": " + lastWarning.text();
+                : "; the last warning was from " + nameOf(warnedServer) + ": " + lastWarning.text();
     }
 
     private void requireAgreement(String name, Key key) {
@@ -221,9 +225,9 @@ final class FinalReadsCheck implements Invariant {
             if (!Objects.equals(first.value(), read.value())) {
                 int common = commonPrefix(first.value(), read.value());
                 String problem = "after the load has ended, key " + name + " is " + shown(first.value(), common)
-                        + size(first.value(), read.value()) + " on server " + first.server() + " but "
-                        + shown(read.value(), common) + size(read.value(), first.value()) + " on server "
-                        + read.server();
+                        + size(first.value(), read.value()) + " on " + nameOf(first.server()) + " but "
+                        + shown(read.value(), common) + size(read.value(), first.value()) + " on "
+                        + nameOf(read.server());
                 if (causeOfLag() != null) {
                     mayLag(problem);
                     return;
@@ -243,7 +247,7 @@ final class FinalReadsCheck implements Invariant {
                 requireLaterWrites(key, read);
                 continue;
             }
-            String problem = "key " + name + " is " + shown(read.value(), 0) + " on server " + read.server()
+            String problem = "key " + name + " is " + shown(read.value(), 0) + " on " + nameOf(read.server())
                     + ", which no order of its writes explains";
             if (status == CheckStatus.UNDECIDED) {
                 undecided.add(new Undecided(
@@ -266,7 +270,7 @@ final class FinalReadsCheck implements Invariant {
         if (status == CheckStatus.PASSED) {
             return;
         }
-        String problem = "key " + read.key() + " is " + shown(read.value(), 0) + " on server " + read.server()
+        String problem = "key " + read.key() + " is " + shown(read.value(), 0) + " on " + nameOf(read.server())
                 + ", although a later write was acknowledged";
         if (status == CheckStatus.FAILED && cluster.servers() == 1 && hasServerStopped && !mayStillArrive(key)) {
             throw violation("a write is lost: " + problem)
@@ -317,7 +321,7 @@ final class FinalReadsCheck implements Invariant {
             if (unread > 0 && !excused.contains(server)) {
                 all.add(new Undecided(
                         name(),
-                        "server " + server,
+                        nameOf(server),
                         0,
                         unread + " of " + keys.size() + " keys could not be read within options.finalReads"
                                 + (lastErrors.containsKey(server) ? " (" + lastErrors.get(server) + ")" : "")

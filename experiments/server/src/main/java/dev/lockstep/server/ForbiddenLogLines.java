@@ -48,8 +48,7 @@ final class ForbiddenLogLines implements Invariant {
         hasServerLogged |= cluster.isReplica(node) && !patterns.get(node).isEmpty();
         for (LogPattern pattern : patterns.get(node)) {
             if (pattern.matches(line)) {
-                throw violation((cluster.isReplica(node) ? cluster.nameOf(node) : "node " + node) + " logged: "
-                                + line.text())
+                throw violation(cluster.nameOf(node, "node") + " logged: " + line.text())
                         .rule("matches " + pattern + " in " + line.logger())
                         .nodes(node);
             }

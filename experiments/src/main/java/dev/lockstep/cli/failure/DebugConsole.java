@@ -48,6 +48,7 @@ final class DebugConsole {
 
     private static final int MAX_MESSAGES = 20;
     private static final int MAX_FIELDS = 100;
+    private static final int NAME_WIDTH = 10;
 
     private final Debugger debugger;
     private final Violation failure;
@@ -92,7 +93,7 @@ final class DebugConsole {
                 printHere();
             }
             case "node", "n" -> {
-                if (!debugger.toNodesNextEvent((int) Math.min(Integer.MAX_VALUE, number(words, 1)))) {
+                if (!debugger.toNodesNextEvent(node(words, 1))) {
                     out.println("the node has no more events");
                 }
                 printHere();
@@ -231,8 +232,15 @@ final class DebugConsole {
     private void printState() {
         RunState state = debugger.state();
         out.println("after event " + state.event() + ", " + DurationText.formatNanos(state.timeNanos()));
+        int width = debugger.cluster().kinds().isEmpty()
+                ? NAME_WIDTH
+                : 1
+                        + state.nodes().stream()
+                                .mapToInt(node -> node.name().length())
+                                .max()
+                                .orElse(0);
         for (RunState.NodeState node : state.nodes()) {
-            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-10s", node.name()));
+            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-" + width + "s", node.name()));
             line.append(node.isUp() ? "up  " : "DOWN").append(' ').append(String.join(", ", node.roles()));
             node.timers()
                     .forEach((name, expires) -> line.append("  ")
@@ -259,6 +267,13 @@ final class DebugConsole {
     }
 
     private int node(String[] words, int index) {
+        List<String> names = debugger.cluster().kinds().nodeNames();
+        if (!names.isEmpty() && words.length > index && Character.isLetter(words[index].charAt(0))) {
+            if (!names.contains(words[index])) {
+                throw new InvalidInputException("node=" + Suggestions.unknown(words[index], names));
+            }
+            return names.indexOf(words[index]);
+        }
         long node = number(words, index);
         int nodes = debugger.state().nodes().size();
         if (node >= nodes) {
@@ -299,7 +314,7 @@ final class DebugConsole {
             out.println("this run has no faults");
         }
         for (int i = 0; i < debugger.faults().size(); i++) {
-            out.println("  " + i + "  " + debugger.faults().faults().get(i).text());
+            out.println("  " + i + "  " + debugger.faults().faults().get(i).text(debugger.cluster()));
         }
     }
 

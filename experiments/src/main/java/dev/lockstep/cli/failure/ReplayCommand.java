@@ -17,6 +17,7 @@ import dev.lockstep.store.Replay;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -115,7 +116,9 @@ public final class ReplayCommand extends Subcommand {
             return "NOT reproduced exactly, but the check fails with the same faults at the same protocol"
                     + " events:\n  "
                     + anchored.violation().text() + "\n  "
-                    + anchored.faults().toString().replace("\n", "\n  ");
+                    + anchored.faults().faults().stream()
+                            .map(fault -> fault.text(anchored.resolvedScenario().cluster()))
+                            .collect(Collectors.joining("\n  "));
         }
         return switch (lasting.outcome()) {
             case PLAN ->

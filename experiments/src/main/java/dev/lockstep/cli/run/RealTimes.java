@@ -46,8 +46,8 @@ final class RealTimes {
         }
         shortened
                 .leftOut()
-                .forEach(fault ->
-                        session.err().println("omitted a fault scheduled after the end of the run: " + fault.text()));
+                .forEach(fault -> session.err()
+                        .println("omitted a fault scheduled after the end of the run: " + fault.text(given.cluster())));
         return shortened.scenario();
     }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
@@ -44,6 +45,13 @@ public final class ScenarioText {
                 : LockstepMapper.yaml().write(fields).strip();
     }
 
+    /** Replaces ids with the names that the parser accepts for them, such as {@code worker-1}. */
+    private static Fault named(Fault fault, Scenario scenario) {
+        List<String> names = scenario.cluster().kinds().nodeNames();
+        return fault.aimed(target ->
+                target.isRole() || target.id() >= names.size() ? target : NodeTarget.role(names.get(target.id())));
+    }
+
     private static boolean describes(String yaml, Scenario scenario) {
         try {
             return Scenario.fromYaml(yaml).equals(scenario);
@@ -68,7 +76,7 @@ public final class ScenarioText {
         for (Map.Entry<String, JsonNode> field : shown.properties()) {
             if (field.getKey().equals("faults")) {
                 lines.add("faults:");
-                scenario.faults().faults().forEach(fault -> lines.add("  - " + flow(shortest(fault))));
+                scenario.faults().faults().forEach(fault -> lines.add("  - " + flow(shortest(named(fault, scenario)))));
             } else if (field.getKey().equals("workload")
                     && scenario.workload() instanceof Script script
                     && !script.operations().isEmpty()) {

@@ -87,6 +87,16 @@ public record CheckLedger(
         return new CheckLedger(merged(all), observing, failure, undecided);
     }
 
+    /** Returns a copy in which those of the named checks that did not run have this reason. */
+    CheckLedger notRunBecause(String reason, List<String> names) {
+        List<CheckResult> all = checks.stream()
+                .map(check -> check.status() == CheckStatus.NOT_RUN && names.contains(check.name())
+                        ? new CheckResult(check.name(), check.status(), check.examined(), check.unit(), reason)
+                        : check)
+                .toList();
+        return new CheckLedger(all, observing, violation, undecided);
+    }
+
     /** Returns the violation in the form in which results report it. */
     public Optional<Violation> reportedViolation() {
         return Optional.ofNullable(violation).map(CheckLedger::toViolation);

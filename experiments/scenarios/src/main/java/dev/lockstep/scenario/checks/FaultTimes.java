@@ -195,7 +195,7 @@ public final class FaultTimes {
                     + DurationText.format(endless.get(tooMany - 1).at()) + " ("
                     + whyNoQuorum(endless.subList(0, tooMany), cluster, quorum) + ")";
         }
-        return "a fault never heals: " + endless.get(0).text();
+        return "a fault never heals: " + endless.get(0).text(cluster);
     }
 
     /** Returns why there is no quorum while all of these faults are active, or null. */
@@ -232,14 +232,14 @@ public final class FaultTimes {
     }
 
     /** Returns when each fault of a plan was in effect, in a run that ended at the given time. */
-    public static List<FaultWindow> windows(FaultPlan plan, long endNanos) {
+    public static List<FaultWindow> windows(FaultPlan plan, Cluster cluster, long endNanos) {
         List<FaultWindow> windows = new ArrayList<>();
         FaultEnds ends = new FaultEnds(plan);
         for (Fault fault : plan.faults()) {
             Duration end = ends.of(fault);
             long until = end == null ? endNanos : Math.min(endNanos, end.toNanos());
             long from = Math.min(endNanos, fault.at().toNanos());
-            windows.add(new FaultWindow(fault.text(), from / NANOS_PER_SECOND, until / NANOS_PER_SECOND));
+            windows.add(new FaultWindow(fault.text(cluster), from / NANOS_PER_SECOND, until / NANOS_PER_SECOND));
         }
         return List.copyOf(windows);
     }

@@ -68,18 +68,22 @@ final class FinalBacklogGuard extends InterceptingCheck {
             for (int node = 0; node < diskNanos.length; node++) {
                 String cause = backlogOf(host, node, phaseNanos);
                 if (cause != null && groups.groupOf(node) == groups.groupOf(silent)) {
-                    return new Undecided(name(), "server " + silent, 0, "it served no final read, but " + cause);
+                    return new Undecided(name(), nameOf(silent), 0, "it served no final read, but " + cause);
                 }
             }
         }
         throw violation;
     }
 
+    private String nameOf(int server) {
+        return scenario.cluster().nameOf(server, "server");
+    }
+
     private @Nullable String backlogOf(Simulation host, int node, long phaseNanos) {
         if (host.diskNanos(node) - diskNanos[node] > phaseNanos / 2) {
-            return "the disk of server " + node + " was still busy; increase options.finalReads";
+            return "the disk of " + nameOf(node) + " was still busy; increase options.finalReads";
         } else if (network.windowLimitedNanos(node) - windowNanos[node] > GuestLoad.WINDOW_LIMITED * phaseNanos) {
-            return "the congestion window of server " + node + " was delaying its data";
+            return "the congestion window of " + nameOf(node) + " was delaying its data";
         }
         return null;
     }

@@ -64,9 +64,9 @@ final class GuestLoad {
         for (int node = faulty.nextClearBit(0); node < group.size(); node = faulty.nextClearBit(node + 1)) {
             int id = interval.group().idInRun().applyAsInt(node);
             if (group.isReplica(node) && last.diskNanos[id] - first.diskNanos[id] > SATURATED * elapsedNanos) {
-                return "the disk of node " + node + " was saturated";
+                return "the disk of " + group.nameOf(node, "node") + " was saturated";
             } else if (last.windowNanos[id] - first.windowNanos[id] > WINDOW_LIMITED * activeNanos) {
-                return "the congestion window of node " + node + " was delaying its data";
+                return "the congestion window of " + group.nameOf(node, "node") + " was delaying its data";
             }
         }
         return null;

@@ -125,19 +125,20 @@ final class OverloadDetector {
     @Nullable
     String describe(BitSet faulty, long normalNanos) {
         for (int node = faulty.nextClearBit(0); node < atEnd.size(); node = faulty.nextClearBit(node + 1)) {
+            String name = group.group().nameOf(node, "node");
             Counters end = atEnd.get(node);
             long waited = end.inboxNanos - atStart.get(node).inboxNanos;
             long departed = Integer.toUnsignedLong(end.departures - atStart.get(node).departures);
             long written = end.diskNanos - earlier.get(node).diskNanos;
             long syncs = end.syncs - earlier.get(node).syncs;
             if (waited > waitNanos / 2 && waited / Math.max(1, departed) > normalNanos) {
-                return "node " + node + " was overloaded";
+                return name + " was overloaded";
             } else if (written > waitNanos / 2 && written / Math.max(1, syncs) > normalNanos) {
-                return "the disk of node " + node + " was overloaded";
+                return "the disk of " + name + " was overloaded";
             }
             for (int queue = 0; queue < end.networkNanos.length(); queue++) {
                 if (end.networkNanos(queue) - earlier.get(node).networkNanos(queue) > SATURATED * waitNanos) {
-                    return "the " + ModeledNetwork.queueName(queue) + " of node " + node + " may have been saturated";
+                    return "the " + ModeledNetwork.queueName(queue) + " of " + name + " may have been saturated";
                 }
             }
         }

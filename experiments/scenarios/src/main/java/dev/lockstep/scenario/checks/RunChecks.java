@@ -43,6 +43,10 @@ public final class RunChecks {
     private static final String INVARIANTS = "invariants";
     private static final String CONVERGENCE = "convergence";
 
+    private static final String NO_CLIENTS = "there are no clients";
+    private static final List<String> OF_OPERATIONS =
+            List.of(ExternalSystem.FINAL_READS, LinearizableClients.NAME, Recovery.NAME, Watchdog.NAME);
+
     /** An accuracy check of this name has bounds of a few hops, which depend on the exact options. */
     private static final String STABILITY = "stability";
 
@@ -245,7 +249,7 @@ public final class RunChecks {
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-            ledger = CheckLedger.completed(all, activity, undecided);
+            ledger = withoutClientAdvice(CheckLedger.completed(all, activity, undecided));
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
         }
@@ -259,7 +263,14 @@ public final class RunChecks {
 
     /** Returns the ledger of a run that a violation ended. */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
-        return CheckLedger.cutShort(all, activity, violation);
+        return withoutClientAdvice(CheckLedger.cutShort(all, activity, violation));
+    }
+
+    /** An application needs no clients, so advice on how to enable the checks of their operations would mislead. */
+    private CheckLedger withoutClientAdvice(CheckLedger ledger) {
+        return run.cluster().kinds().isEmpty() || run.cluster().clients() > 0
+                ? ledger
+                : ledger.notRunBecause(NO_CLIENTS, OF_OPERATIONS);
     }
 
     /**
@@ -310,7 +321,7 @@ public final class RunChecks {
         if (settings.hasSetLinearizability()) {
             return "checks.linearizability is false";
         }
-        return run.cluster().clients() == 0 ? "there are no clients" : "the protocol does not claim it";
+        return run.cluster().clients() == 0 ? NO_CLIENTS : "the protocol does not claim it";
     }
 
     private void addProgress() {
@@ -364,7 +375,8 @@ public final class RunChecks {
             skip(Recovery.NAME, "checks.recovery is not set");
         }
         if (convergence.isEmpty()) {
-            skip(CONVERGENCE, hop == null ? "checks.synchronousHop is not set" : "the protocol declares none");
+            boolean needsHop = hop == null && run.cluster().kinds().isEmpty();
+            skip(CONVERGENCE, needsHop ? "checks.synchronousHop is not set" : "the protocol declares none");
         }
     }
 

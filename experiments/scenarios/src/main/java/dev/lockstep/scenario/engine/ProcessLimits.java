@@ -42,8 +42,8 @@ final class ProcessLimits {
             if (!isSupported(fault)) {
                 boolean isListed = i < scenario.faults().faults().size();
                 String field = isListed ? "faults[" + i + "]=" : "the random fault ";
-                throw new IllegalArgumentException(
-                        field + fault.text() + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));
+                throw new IllegalArgumentException(field + fault.text(scenario.cluster())
+                        + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));
             }
         }
     }
@@ -65,7 +65,7 @@ final class ProcessLimits {
                 .equals(NetworkConfig.defaults().withDatagrams());
         return faults.stream()
                 .filter(fault -> FaultType.of(fault).scope() == FaultType.Scope.LINKS)
-                .map(fault -> "the fault '" + fault.text() + "'")
+                .map(fault -> "the fault '" + fault.text(scenario.cluster()) + "'")
                 .findFirst()
                 .or(() -> isDefault ? Optional.empty() : Optional.of("the scenario's network"));
     }

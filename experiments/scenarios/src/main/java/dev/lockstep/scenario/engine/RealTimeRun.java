@@ -110,6 +110,7 @@ public final class RealTimeRun {
         RealTimeHostBuilder builder = hostBuilder(machinery)
                 .seed(seed)
                 .runtimeRevision(scenario.effectiveRevision())
+                .nodeNames(node -> scenario.cluster().nameOf(node, "node"))
                 .network(components.network())
                 .watchGarbage(instruments.isSampled() && processes == null)
                 .stacks(instruments.stacks())

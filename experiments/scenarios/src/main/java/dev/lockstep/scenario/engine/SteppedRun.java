@@ -154,9 +154,11 @@ public final class SteppedRun {
         FaultTypeNames.require(components.scenario().protocol(), List.of(fault));
         HostAction begin = components.injector().add(fault);
         if (fault.at().toNanos() == simulation.nowNanos()) {
-            perform(fault.text(), begin);
+            perform(fault.text(run.scenario().cluster()), begin);
         } else {
-            simulation.schedule(fault.at().toNanos(), new Described(fault.text(), begin));
+            simulation.schedule(
+                    fault.at().toNanos(),
+                    new Described(fault.text(run.scenario().cluster()), begin));
         }
     }
 

@@ -271,12 +271,12 @@ final class ExcessFaults {
         return faults.stream().map(fault -> fault.node().id()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String named(List<? extends Fault> faults) {
-        return abbreviate(faults.stream().map(ExcessFaults::quoted).toList(), ", ");
+    private String named(List<? extends Fault> faults) {
+        return abbreviate(faults.stream().map(this::quoted).toList(), ", ");
     }
 
-    private static String quoted(Fault fault) {
-        return '"' + fault.text() + '"';
+    private String quoted(Fault fault) {
+        return '"' + fault.text(scenario.cluster()) + '"';
     }
 
     private static String abbreviate(List<String> items, String separator) {

@@ -9,6 +9,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.measure.SuccessTimeline;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultImpact;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,10 +44,10 @@ final class FaultImpactAnalysis {
     }
 
     /** Returns the impact of each fault, in the order of the plan. */
-    List<FaultImpact> of(FaultPlan plan) {
+    List<FaultImpact> of(FaultPlan plan, Cluster cluster) {
         ListMultimap<Long, Outage> following = outagesByFaultBegin(plan);
         return plan.faults().stream()
-                .map(fault -> impact(fault, following.get(begin(fault))))
+                .map(fault -> impact(fault, cluster, following.get(begin(fault))))
                 .toList();
     }
 
@@ -71,7 +72,7 @@ final class FaultImpactAnalysis {
         return following;
     }
 
-    private FaultImpact impact(Fault fault, List<Outage> following) {
+    private FaultImpact impact(Fault fault, Cluster cluster, List<Outage> following) {
         long begin = begin(fault);
         Optional<Outage> longest = following.stream()
                 .filter(outage -> isAttributable(outage, fault))
@@ -79,7 +80,7 @@ final class FaultImpactAnalysis {
         long resumed = longest.map(Outage::resumedNanos).orElse(begin);
         Double recovery = successes.recoverySeconds(begin, resumed, startNanos, stopNanos);
         return new FaultImpact(
-                fault.text(),
+                fault.text(cluster),
                 longest.map(outage -> nanosAfter(begin, outage)).orElse(0L) / NANOS_PER_SECOND,
                 recovery,
                 recovery == null && successes.isLost(begin, resumed, startNanos, stopNanos));

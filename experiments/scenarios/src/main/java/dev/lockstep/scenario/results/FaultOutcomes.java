@@ -34,8 +34,9 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
 
     /** Collects the outcomes of a plan that has the scenario's own faults first, and then the generated ones. */
     static FaultOutcomes of(Scenario scenario, FaultInjector injector, long endNanos) {
+        Cluster cluster = scenario.cluster();
         FaultPlan resolved = injector.allFaults();
-        List<FaultWindow> windows = new ArrayList<>(FaultTimes.windows(resolved, endNanos));
+        List<FaultWindow> windows = new ArrayList<>(FaultTimes.windows(resolved, cluster, endNanos));
         List<Fault> effective = new ArrayList<>();
         Map<Fault, String> lostData = new LinkedHashMap<>();
         Map<Integer, DoubleSummaryStatistics> starts = startsByTrigger(windows, injector);
@@ -45,7 +46,7 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
             boolean isGenerated = injector.origin(i) >= scenario.faults().size();
             String exitReason = injector.exitReason(i);
             if (exitReason != null) {
-                windows.set(i, NodeExits.window(fault, windows.get(i), exitReason));
+                windows.set(i, NodeExits.window(fault, cluster, windows.get(i), exitReason));
             }
             if (reason == null && FaultType.of(fault).injectsFaults()) {
                 windows.set(i, firings(windows.get(i), starts.getOrDefault(i, new DoubleSummaryStatistics())));

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.results;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
 import java.time.Duration;
 
@@ -10,7 +11,7 @@ import java.time.Duration;
 @Internal
 public final class NodeExits {
 
-    private static final String PREFIX = "exit of node ";
+    private static final String PREFIX = "exit of ";
 
     private NodeExits() {}
 
@@ -20,10 +21,10 @@ public final class NodeExits {
     }
 
     /** Returns the window of an exit, given the crash that stands for it and the window of that crash. */
-    static FaultWindow window(Fault crash, FaultWindow downtime, String reason) {
+    static FaultWindow window(Fault crash, Cluster cluster, FaultWindow downtime, String reason) {
         String at = DurationText.format(Duration.ofMillis(crash.at().toMillis()));
         return new FaultWindow(
-                PREFIX + crash.targets().get(0).id() + " at " + at + ": " + reason,
+                PREFIX + cluster.nameOf(crash.targets().get(0).id(), "node") + " at " + at + ": " + reason,
                 downtime.fromSeconds(),
                 downtime.untilSeconds());
     }

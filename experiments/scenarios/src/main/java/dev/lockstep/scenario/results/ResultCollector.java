@@ -14,6 +14,7 @@ import dev.lockstep.measure.SlowOperation;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
 import dev.lockstep.realtime.ResourceSample;
@@ -147,6 +148,7 @@ public final class ResultCollector {
                 node -> cpuNanos.applyAsLong(node) - simulation.hooks().unfinishedCpuNanos(node, endNanos);
         result.nodeCpuSeconds = nodeCpuSeconds(spentNanos);
         result.nodes = nodeUse(simulation, spentNanos);
+        result.nodeNames = nodeNames();
         result.machines = measurements.ofCluster().machines(result.nodes, result.operationsPerSecond);
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
@@ -250,7 +252,17 @@ public final class ResultCollector {
                 explained.checks(),
                 measurements.decisions(),
                 measurements.ofCluster().machines(List.of(), operationsPerSecond()),
-                measurements.ofCluster().overTime(endNanos));
+                measurements.ofCluster().overTime(endNanos),
+                nodeNames());
+    }
+
+    private @Nullable List<String> nodeNames() {
+        Cluster cluster = scenario.cluster();
+        return cluster.kinds().isEmpty()
+                ? null
+                : IntStream.range(0, cluster.replicas())
+                        .mapToObj(cluster::nameOf)
+                        .toList();
     }
 
     private boolean hasSteadyLoad() {
@@ -302,7 +314,7 @@ public final class ResultCollector {
         long stopNanos = untilNanos();
         FaultImpactAnalysis analysis =
                 new FaultImpactAnalysis(measurements.availability(), successes, startNanos, stopNanos, endNanos);
-        result.faultImpacts = analysis.of(faultOutcomes.effective());
+        result.faultImpacts = analysis.of(faultOutcomes.effective(), scenario.cluster());
         // otherwise the metric derives from the impacts
         double longest = analysis.longestOutageSeconds(faultOutcomes.effective());
         if (longest
@@ -340,6 +352,7 @@ public final class ResultCollector {
 
     private List<NodeUse> nodeUse(Simulation simulation, IntToLongFunction cpuNanos) {
         double nanos = Math.max(1, endNanos);
+
         List<NodeUse> use = new ArrayList<>();
         for (int node = 0; node < scenario.nodes(); node++) {
             use.add(new NodeUse(

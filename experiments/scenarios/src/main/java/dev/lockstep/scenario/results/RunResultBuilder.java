@@ -95,6 +95,9 @@ public final class RunResultBuilder {
     @Nullable
     ClusterOverTime clusterOverTime;
 
+    @Nullable
+    List<String> nodeNames;
+
     RunResultBuilder() {}
 
     /** Implements {@link RealResult#asRunResult}. */
@@ -133,6 +136,7 @@ public final class RunResultBuilder {
         result.nodes = List.of();
         result.machines = real.machines();
         result.clusterOverTime = real.clusterOverTime();
+        result.nodeNames = real.nodeNames();
         SortedMap<String, Number> measures = new TreeMap<>(real.measures());
         measures.putAll(ResourceValues.of(real));
         result.measures = measures;
@@ -184,6 +188,7 @@ public final class RunResultBuilder {
                 checks,
                 decisions,
                 machines,
-                clusterOverTime);
+                clusterOverTime,
+                nodeNames);
     }
 }

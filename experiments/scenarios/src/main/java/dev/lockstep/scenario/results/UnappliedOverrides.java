@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Scenario;
@@ -31,10 +32,12 @@ public final class UnappliedOverrides {
     private static final String CHECK = "overrides";
     private static final int MAX_LISTED_NODES = 10;
 
+    private final Cluster cluster;
     private final List<NodeOverride> overrides;
     private final Map<Integer, NavigableSet<Long>> startNanos = new ConcurrentHashMap<>();
 
     public UnappliedOverrides(Scenario scenario) {
+        this.cluster = scenario.cluster();
         this.overrides = Objects.requireNonNullElse(scenario.overrides(), List.of());
     }
 
@@ -105,7 +108,7 @@ public final class UnappliedOverrides {
         return windows;
     }
 
-    private static FaultWindow window(Duration from, SortedSet<Integer> nodes, long endNanos) {
+    private FaultWindow window(Duration from, SortedSet<Integer> nodes, long endNanos) {
         String text = PREFIX + "from " + DurationText.format(from) + " on " + describe(nodes);
         String reason = from.toNanos() > endNanos
                 ? "the run ended before that time"
@@ -114,11 +117,12 @@ public final class UnappliedOverrides {
         return new FaultWindow(text, seconds, seconds, new FaultWindow.NoEffect(reason, text, false));
     }
 
-    private static String describe(SortedSet<Integer> nodes) {
+    private String describe(SortedSet<Integer> nodes) {
         if (nodes.size() == 1) {
-            return "node " + nodes.first();
+            return cluster.nameOf(nodes.first(), "node");
         }
         int more = nodes.size() - MAX_LISTED_NODES;
-        return "nodes " + nodes.stream().limit(MAX_LISTED_NODES).toList() + (more > 0 ? " and " + more + " more" : "");
+        return "nodes " + cluster.namesOf(nodes.stream().limit(MAX_LISTED_NODES).toList())
+                + (more > 0 ? " and " + more + " more" : "");
     }
 }

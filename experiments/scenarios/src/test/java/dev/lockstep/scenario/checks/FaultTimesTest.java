@@ -104,7 +104,9 @@ class FaultTimesTest {
         FaultPlan plan = FaultPlan.of(byzantine(0), byzantine(1), reboot(0, 4), byzantineFrom(2, 5));
         assertThat(FaultTimes.healed(plan, new Cluster(7, 1), 2, true, false)).contains(Duration.ofSeconds(5));
         assertThat(FaultTimes.healed(plan, new Cluster(7, 1), 2, false, false)).isEmpty();
-        assertThat(FaultTimes.windows(plan, 20_000_000_000L).get(0).untilSeconds())
+        assertThat(FaultTimes.windows(plan, new Cluster(5, 0), 20_000_000_000L)
+                        .get(0)
+                        .untilSeconds())
                 .isEqualTo(4);
     }
 
@@ -119,7 +121,9 @@ class FaultTimesTest {
     @Test
     void aHealDoesNotMakeANodeHonest() {
         FaultPlan plan = FaultPlan.of(byzantine(0), new Fault.Heal(Duration.ofSeconds(5)));
-        assertThat(FaultTimes.windows(plan, 20_000_000_000L).get(0).untilSeconds())
+        assertThat(FaultTimes.windows(plan, new Cluster(5, 0), 20_000_000_000L)
+                        .get(0)
+                        .untilSeconds())
                 .isEqualTo(20);
     }
 

@@ -115,7 +115,11 @@ final class Child {
 
     /** Ends the run because of a failure of this computer, which is not the server's fault. */
     void fail(Exception cause) {
-        reject("cannot run the process of node " + node + ": " + cause);
+        reject("cannot run the process of " + name() + ": " + cause);
+    }
+
+    private String name() {
+        return run.setup.cluster().nameOf(node, "node");
     }
 
     private void reject(String reason) {
@@ -179,7 +183,7 @@ final class Child {
             case DATAGRAM ->
                 run.setup
                         .needsProxy()
-                        .ifPresent(setting -> reject("node " + node
+                        .ifPresent(setting -> reject(name()
                                 + " sends UDP datagrams, which bypass the TCP proxy of real processes, so " + setting
                                 + " would not apply to them; remove it, or configure the server for TCP"));
             case UNCAUGHT -> uncaught = frame.text(0);
@@ -200,7 +204,7 @@ final class Child {
     private void binds(int port) throws IOException {
         if (port > 0 && Listeners.SYSTEM.hasWildcard(port)) {
             reject(
-                    "node " + node + " needs port " + port
+                    name() + " needs port " + port
                             + ", which another program on this computer uses on all addresses; stop that program, or change the port in the scenario");
         } else if (run.setup.cluster().isReplica(node)) {
             isReady = true;

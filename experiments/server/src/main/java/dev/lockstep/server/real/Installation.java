@@ -100,7 +100,7 @@ final class Installation {
         command.add(classPath(launch).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         command.add(ChildMain.class.getName());
         // only for ps
-        command.add("node-" + node);
+        command.add(nameOf(node));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(root(node).toFile());
         List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
@@ -131,11 +131,15 @@ final class Installation {
         return setup.directory() == null
                 ? Writer.nullWriter()
                 : Files.newBufferedWriter(
-                        nodes.resolve("node-" + node + ".log"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        nodes.resolve(nameOf(node) + ".log"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private Path root(int node) {
-        return nodes.resolve("node-" + node);
+        return nodes.resolve(nameOf(node));
+    }
+
+    private String nameOf(int node) {
+        return setup.cluster().kindOf(node).map(kind -> kind.nameOf(node)).orElse("node-" + node);
     }
 
     private void writeAgent() throws IOException {

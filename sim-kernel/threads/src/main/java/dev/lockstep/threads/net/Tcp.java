@@ -51,6 +51,9 @@ public final class Tcp implements SocketStack {
         Tcp tcp = new Tcp(incarnation, settings, congestionControl, seed);
         incarnation.provide(Tcp.class, tcp);
         incarnation.provide(TcpSettings.class, settings);
+        if (incarnation.node() < settings.names().size()) {
+            incarnation.rename(settings.names().get(incarnation.node()));
+        }
         return tcp;
     }
 

@@ -103,7 +103,7 @@ final class Deadlocks {
     }
 
     private InvariantViolation describe(List<GuestThread> cycle) {
-        StringBuilder text = new StringBuilder("node " + incarnation.node() + " has "
+        StringBuilder text = new StringBuilder(incarnation.name() + " has "
                 + (cycle.size() == 1
                         ? "a thread that waits for itself"
                         : cycle.size() + " threads that wait for each other"));

@@ -33,7 +33,7 @@ public final class Hangs {
         if (incarnation.scheduler.nextDeadline() != Incarnation.NEVER || waitsForOutside()) {
             return null;
         }
-        StringBuilder text = new StringBuilder("node " + incarnation.node()
+        StringBuilder text = new StringBuilder(incarnation.name()
                 + " never returns from start: no thread, timer, sync or socket is left that could wake it");
         String rule = null;
         int count = 0;

@@ -40,6 +40,7 @@ public final class Incarnation {
     private final Choices choices;
     private final Consumer<ProtocolEvent> events;
     private final Map<Class<?>, Object> services = new IdentityHashMap<>();
+    private String name;
     private long clockNanos;
     private int runs;
     private @Nullable Throwable failure;
@@ -70,6 +71,7 @@ public final class Incarnation {
         this.runtime = runtime;
         this.settings = settings;
         this.events = events;
+        name = "node " + settings.node();
         choices = new Choices(settings);
         scheduler = new Scheduler(this, choices, settings);
         staticsTable = new StaticsTable(this);
@@ -86,6 +88,16 @@ public final class Incarnation {
     /** Returns the incarnation of the calling guest thread. */
     public static Incarnation current() {
         return GuestRuntime.current().incarnation();
+    }
+
+    /** Returns the name of the node in messages to the user. */
+    String name() {
+        return name;
+    }
+
+    /** Replaces the default name, such as {@code node 4}. */
+    public void rename(String newName) {
+        name = newName;
     }
 
     /** Rejects the guest from now on if it ends because of something that is not simulated. */
@@ -293,13 +305,13 @@ public final class Incarnation {
     }
 
     UnsupportedGuestException unsupported(String what, GuestThread thread, StackTraceElement[] stack, String remedy) {
-        return new UnsupportedGuestException("node " + node() + " cannot be simulated: " + what + ", in thread \""
+        return new UnsupportedGuestException(name() + " cannot be simulated: " + what + ", in thread \""
                 + thread.getName() + "\"" + CallSites.format(stack) + (remedy.isEmpty() ? "" : "\n" + remedy));
     }
 
     private void execute() {
         if (!runtime.execute(this) && !hasEnded()) {
-            end(new UnsupportedGuestException("node " + node()
+            end(new UnsupportedGuestException(name()
                     + " cannot be simulated: a thread is stuck in JDK code that the scheduler does not control"
                     + CallSites.format(runtime.stacks.stuckAt()) + "\n" + Gap.RUNTIME_REMEDY));
         }
