@@ -20,6 +20,7 @@
 
   <modules>
     <module>sim-kernel</module>
+    <module>sim-kernel/application</module>
     <module>sim-kernel/threads</module>
     <module>network-models/values</module>
     <module>network-models</module>
@@ -185,6 +186,11 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>sim-kernel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>application</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -90,7 +90,7 @@ final class Architecture {
     Architecture(String base) {
         this.base = base;
         // sim-kernel sees nobody
-        arrow("random");
+        arrow("application"); arrow("random");
         arrow("node", "random");
         arrow("host", "hosting", "node", "random");
         arrow("check", "hosting", "host", "node", "random");
@@ -103,7 +103,7 @@ final class Architecture {
         arrow("kernel", "machine", "hosting", "protocol", "check", "trace", "host", "node", "random");
         arrow("hosting", "node", "random");
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
-        arrow("threads", "machine", "hosting", "protocol", "check", "host", "node", "random");
+        arrow("threads", "application", "machine", "hosting", "protocol", "check", "host", "node", "random");
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");

@@ -20,7 +20,7 @@ class ReleasedSignaturesTest {
     @ValueSource(
             strings = {
                 "sim-kernel",
-                "sim-kernel/threads",
+                "sim-kernel/application", "sim-kernel/threads",
                 "network-models/values",
                 "network-models",
                 "protocols",

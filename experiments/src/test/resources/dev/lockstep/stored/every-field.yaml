@@ -164,7 +164,7 @@ server:
     files: {server.conf: "id=${id}\n"}
     resources: {copy.class: Server.class}
     client: {className: Client, settings: {port: 7000}}
-    log: {leader: leading, forbidden: [corrupted]}
+    log: {leader: leading, forbidden: [corrupted], events: {elected: leading}}
   overrides: [{nodes: [0], from: 2s, options: {jars: [classes], arguments: [7001]}}]
   workload: {closedLoop: {thinkTime: 300ms, operations: {keys: {count: 3}}}}
   faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms}]

@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
@@ -286,7 +287,8 @@ final class Callback implements NodeContext, StorageHost {
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
         if (points != null && !(event instanceof DiagnosticEvent)) {
-            points.reach(TriggerPoint.EMIT, event, node, startNanos);
+            String type = event instanceof ApplicationEvent named ? named.name() : event.getClass().getSimpleName();
+points.reach(TriggerPoint.EMIT, type, event, node, TriggerListener.NO_PEER, startNanos);
         }
     }
 

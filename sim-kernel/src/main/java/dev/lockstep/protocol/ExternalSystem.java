@@ -33,6 +33,9 @@ public interface ExternalSystem<O extends Record> {
     /** Its rule for a server that serves no read long after the faults. */
     String NOT_RECOVERED = "server-not-recovered";
 
+    /** The prefix of the metrics that count the matches of each log pattern for an event. Its name follows. */
+    String LOG_EVENTS = "logEvents.";
+
     /** Returns the simplest options that still define the same system. Shrinking moves towards them. */
     O simplest(O options);
 
@@ -67,6 +70,11 @@ public interface ExternalSystem<O extends Record> {
     /** Returns warnings about the way in which a node with these options is started. Overrides have their own. */
     default List<String> launchNotes(O options, Cluster cluster) {
         return List.of();
+    }
+
+    /** Returns whether the application events of real processes are observed in an order that respects causality. */
+    default boolean ordersEvents(O options) {
+        return true;
     }
 
     /** What the nodes have been exposed to. */

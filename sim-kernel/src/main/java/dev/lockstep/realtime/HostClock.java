@@ -20,15 +20,17 @@ final class HostClock {
 
     private volatile long originNanos;
     private volatile Instant origin = Instant.now();
-    private volatile boolean isSuspended;
+    private volatile boolean isStarted;
+private volatile boolean isSuspended;
     private volatile Instant suspendedSince = Instant.MAX;
 
     void start() {
         originNanos = System.nanoTime();
-        origin = Instant.now();
-    }
+        origin = Instant.now(); isStarted = true; }
 
-    /** Converts an instant outside any suspension to the time of the run. */
+boolean isStarted() { return isStarted; }
+
+/** Converts an instant outside any suspension to the time of the run. */
     long nanosAt(Instant moment) {
         long nanos = Duration.between(origin, moment).toNanos();
         for (Suspension suspension : suspensions) {

@@ -285,8 +285,20 @@ public final class RealTimeHost implements Host, AutoCloseable {
         handle(node).receive(NodeContext.ENVIRONMENT, message);
     }
 
-    @Override
-    public void publish(int node, ProtocolEvent event) {
+    /**
+     * Publishes an event from any thread. Observers receive it before all that is emitted after this call returns. An event from
+     * before the run occurs at time 0.
+     */
+    @Internal
+    public void postEvent(int node, ProtocolEvent event) {
+        long nowNanos = run.clock().isStarted() ? run.clock().nowNanos() : 0;
+        CallbackEffects batch = new CallbackEffects(node, 0);
+        batch.add(new CallbackEffects.Emitted(nowNanos, event));
+        batch.close(nowNanos);
+        run.submit(batch);
+    }
+
+    @Override public void publish(int node, ProtocolEvent event) {
         confinement.requireAccess();
         coordinator.publish(coordinator.nowNanos(), node, event);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.protocol.ExternalSystem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NumberFormats;
@@ -52,6 +53,14 @@ public final class FaultNotes {
         return notes;
     }
 
+    /** Returns a note for each log pattern that produced no event in a run with these metrics. */
+    static List<String> ofLogEvents(Map<String, Number> metrics) {
+        return metrics.entrySet().stream()
+                .filter(metric -> metric.getKey().startsWith(ExternalSystem.LOG_EVENTS) && metric.getValue().doubleValue() == 0)
+                .map(metric -> "note: no line matched log.events." + metric.getKey().substring(ExternalSystem.LOG_EVENTS.length()) + ", so that event never occurred")
+                .toList();
+    }
+
     /** Returns a note on the first node that exited by itself, if there is one. */
     private static List<String> exits(List<FaultWindow> faults) {
         List<FaultWindow> exits = faults.stream().filter(NodeExits::isExit).toList();
@@ -61,8 +70,10 @@ public final class FaultNotes {
 
     /** Returns the notes for a run on real threads and its simulation, labelled where they differ. */
     static List<String> of(Comparison comparison) {
-        List<String> real = of(comparison.real().faults());
-        List<String> virtual = of(comparison.virtual().result().faults());
+        List<String> real = new ArrayList<>(of(comparison.real().faults()));
+real.addAll(ofLogEvents(comparison.real().measures()));
+        List<String> virtual = new ArrayList<>(of(comparison.virtual().result().faults()));
+virtual.addAll(ofLogEvents(comparison.virtual().result().measures()));
         return Stream.concat(
                         real.stream()
                                 .map(note -> virtual.contains(note)

@@ -64,7 +64,8 @@ final class RunSummary {
                 room -> fit(result.violations().stream().map(Violation::text).collect(Collectors.joining("; ")), room));
         List<Part> checks = addChecks(CheckSummary.of(result.checks()));
         overloadNotes(result).forEach(note -> fit(note, 2).forEach(this::add));
-        Part notes = add(room -> ineffectiveFaults(result, room));
+        FaultNotes.ofLogEvents(result.measures()).forEach(note -> fit(note, 2).forEach(this::add));
+Part notes = add(room -> ineffectiveFaults(result, room));
         Part firstGap = gap();
         addOperations(result);
         addAdministration(result);

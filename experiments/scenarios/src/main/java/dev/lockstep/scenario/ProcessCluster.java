@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -44,8 +45,11 @@ public interface ProcessCluster extends AutoCloseable {
         OptionalLong arrivalNanos(int from, int to, int bytes);
     }
 
+    /** Passes events to the observers in the order of the calls. Thread-safe. */
+    interface Publisher { void publish(int node, ProtocolEvent event); }
+
     /** Starts all processes, and waits until they serve or the run is stopped. */
-    void start(Links links, BooleanSupplier isStopped);
+    void start(Links links, Publisher publisher, BooleanSupplier isStopped);
 
     /**
      * Returns the node for a process. A restart starts a new process with these options, and a crash kills it.

@@ -1,5 +1,8 @@
 package dev.lockstep.story;
 
+import dev.lockstep.hosting.ApplicationEvent;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.HashMultiset;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
@@ -82,7 +85,7 @@ final class EventSelector {
         }
 
         private String kind() {
-            return observed.payload().getClass().getName() + " " + observed.node();
+            return NotableEvents.kindOf(observed) + " " + observed.node();
         }
     }
 
@@ -100,6 +103,7 @@ final class EventSelector {
                 notables.stream().map(formatter::describe).toList();
         double laterFaults = 0;
         double laterMajorEvents = 0;
+Multiset<List<Integer>> laterOfApplication = HashMultiset.create();
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = descriptions.get(i);
@@ -109,14 +113,17 @@ final class EventSelector {
             boolean isFault = observed.payload() instanceof FaultEvent.Began;
             // a fault is not outdated by the elections that it causes
             double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
-            double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
+            boolean isOfApplication = observed.payload() instanceof ApplicationEvent;
+ // an application's event is outdated only by equally related ones of its node, which may have stalled long ago
+ double agePenalty = isOfApplication ? laterOfApplication.add(List.of(observed.node(), sharedValues(observed)), 1) : AGE_PENALTY * age;
+ double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, agePenalty);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
                 double repetitionPenalty = sharedValues(observed) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
                 long period = isViolating(observed) ? -1 : recording.recorder().periodOf(observed);
                 candidates.add(new Candidate(observed, description, score, repetitionPenalty, period));
             }
-            laterMajorEvents += description.weight() == Weight.TURN ? 1 : 0;
+            laterMajorEvents += description.weight() == Weight.TURN && !isOfApplication ? 1 : 0;
         }
         return chosen(candidates, limit);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.LookupOnly;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,13 +12,13 @@ import java.util.TreeMap;
  * Retains candidates for the causal trace from the whole run: rare events, and events related to the violation. Only
  * the most recent events of each class are retained.
  */
-@LookupOnly("kinds are found by the class of an event")
+@LookupOnly("kinds are found by key")
 final class NotableEvents {
 
     private static final int MAX_PER_KIND = 400;
 
     private final ViolationScope scope;
-    private final Map<Class<?>, Kind> kinds = new HashMap<>();
+    private final Map<Object, Kind> kinds = new HashMap<>();
 
     private static final class Kind {
 
@@ -32,7 +33,7 @@ final class NotableEvents {
     }
 
     void add(ObservedEvent observed) {
-        Kind kind = kinds.computeIfAbsent(observed.payload().getClass(), first -> new Kind());
+        Kind kind = kinds.computeIfAbsent(kindOf(observed), first -> new Kind());
         kind.count++;
         kind.latest.add(observed);
         int shared = scope.sharedWith(observed.payload());
@@ -43,6 +44,11 @@ final class NotableEvents {
         }
     }
 
+    /** Returns the class of an event, or the name and node of an application's, so that busy nodes do not displace a stalled one. */
+    static Object kindOf(ObservedEvent observed) {
+        return observed.payload() instanceof ApplicationEvent event ? List.of(event.name(), observed.node()) : observed.payload().getClass();
+    }
+
     /** Returns whether events related to {@code wanted} may have been dropped. */
     boolean mayLack(ViolationScope wanted) {
         return !scope.selectsLike(wanted) && kinds.values().stream().anyMatch(kind -> kind.count > MAX_PER_KIND);
@@ -50,7 +56,7 @@ final class NotableEvents {
 
     /** Returns how many events of the same class occurred in the run. */
     long countOf(ObservedEvent observed) {
-        Kind kind = kinds.get(observed.payload().getClass());
+        Kind kind = kinds.get(kindOf(observed));
         return kind == null ? 0 : kind.count;
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.server;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.lockstep.hosting.LogLine;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +16,9 @@ import java.util.regex.Pattern;
 final class LogPattern {
 
     private static final Pattern UNSEEN_LEVEL = Pattern.compile("FATAL|DEBUG|TRACE|FINE(R|ST)?\\b");
+
+    private static final Pattern QUOTED = Pattern.compile("\\\\Q.*?(\\\\E|$)|\\\\.");
+ private static final Pattern GROUP_NAME = Pattern.compile("\\(\\?<([a-zA-Z][a-zA-Z0-9]*)>");
 
     private final Matcher matcher;
     private final String levelsNamed;
@@ -35,6 +40,15 @@ final class LogPattern {
                         + " only in the text of a line: loggers are read from INFO up, and FATAL counts as ERROR");
     }
 
+    /** Returns the text of each named group that took part in the match, or empty if the line does not match. */
+    Optional<Map<String, String>> groupsIn(LogLine line) {
+        if (!matches(line)) { return Optional.empty(); }
+        Map<String, String> groups = new TreeMap<>();
+        GROUP_NAME.matcher(QUOTED.matcher(toString()).replaceAll("_")).results().forEach(name -> groups.compute(name.group(1), (group, absent) -> matcher.group(group)));
+        return Optional.of(groups);
+    }
+
+    /** Leaves the matcher at the match, if there is one. */
     boolean matches(LogLine line) {
         if (isIn(line.text())) {
             return true;
@@ -54,7 +68,7 @@ final class LogPattern {
                 || isIn(level + ": " + line.text())
                 || isIn("[" + level + "] " + line.text())
                 // the name of a logger or thread alone, which an alternative of the pattern may match, does not count
-                || (isIn(inFull(level, line)) && !isIn(inFull("-", line)));
+                || (!isIn(inFull("-", line)) && isIn(inFull(level, line)));
     }
 
     private static String inFull(String level, LogLine line) {

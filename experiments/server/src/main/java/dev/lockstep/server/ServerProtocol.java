@@ -1,5 +1,6 @@
 package dev.lockstep.server;
 
+import dev.lockstep.protocol.Measure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Comparators;
@@ -204,7 +205,7 @@ public final class ServerProtocol
         return new ChildProcesses(
                 setup,
                 (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
-                ExitReporter::new);
+                (node, process) -> decorated(process, optionsOf((ServerOptions) setup.options().apply(node).get(0), node)));
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
@@ -268,13 +269,16 @@ public final class ServerProtocol
         } catch (InvalidInputException e) {
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
-        return new ExitReporter(launched(program, options, placeholders)
+        return decorated(launched(program, options, placeholders)
                 .withHosts(cluster.size(), options.nodeKinds().nodeNames())
                 .withPreemption(options.preemption())
                 .withSocketBuffer(options.socketBufferBytes())
                 .withShortTransfers(options.shortTransfers())
                 .withDurableNewFiles(options.durableNewFiles())
-                .node());
+                .node(), options); }
+
+    private static Node decorated(Node process, ServerOptions options) {
+        return LogEvents.around(new ExitReporter(process), options.log());
     }
 
     private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
@@ -317,6 +321,21 @@ public final class ServerProtocol
         return leader.isEmpty()
                 ? List.of(forbidden, finalReads)
                 : List.of(forbidden, finalReads, new LeaderLogged(leader, cluster));
+    }
+
+    @Override
+    public List<Measure> measures(ServerOptions options, Cluster cluster) {
+        return hasLogEvents(options) ? List.of(new LogEventCounts(new Kinds(options), cluster)) : List.of();
+    }
+
+    /** A real process does not wait until its log lines have been read. */
+    @Override
+    public boolean ordersEvents(ServerOptions options) {
+        return !hasLogEvents(options);
+    }
+
+    private static boolean hasLogEvents(ServerOptions options) {
+        return new Kinds(options).ofEachKind().stream().anyMatch(own -> own.log().events() != null);
     }
 
     @Override

@@ -29,7 +29,7 @@ record BundledRepository(Path root, String version) {
     /** The direct and transitive dependencies of a new project. */
     static final List<String> JARS = List.of(
             "sim-kernel",
-            "threads",
+            "application", "threads",
             "values",
             "network-models",
             "protocols",

@@ -1,5 +1,8 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.hosting.ApplicationEvent;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ContentHash;
@@ -19,6 +22,7 @@ public final class Coverage implements Observer {
 
     private final Cluster cluster;
     private final ClassTable<Kind> kinds = new ClassTable<>(type -> new Kind(ContentHash.hash(type.getName())));
+    private final Map<String, Kind> applicationKinds = new TreeMap<>();
     private final Set<Long> states = new HashSet<>();
     private final Kind[] last;
     private int kindCount;
@@ -53,7 +57,8 @@ public final class Coverage implements Observer {
         if (!cluster.isReplica(node) || event instanceof DiagnosticEvent) {
             return;
         }
-        Kind kind = kinds.get(event.getClass());
+        Kind kind = event instanceof ApplicationEvent named
+ ? applicationKinds.computeIfAbsent(named.name(), name -> new Kind(ContentHash.hash(name))) : kinds.get(event.getClass());
         Kind before = last[node];
         if (kind.number == before.number) {
             return;

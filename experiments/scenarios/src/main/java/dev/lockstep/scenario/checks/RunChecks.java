@@ -62,6 +62,7 @@ public final class RunChecks {
     private final List<Invariant> ofProtocol = new ArrayList<>();
     private final List<String> safety = new ArrayList<>();
     private final List<Undecided> undecidable = new ArrayList<>();
+    private final AssertionsCheck assertions;
     private @Nullable SynchronyMonitor monitor;
     private @Nullable ProgressCheck progress;
     private @Nullable Simulation simulation;
@@ -79,6 +80,8 @@ public final class RunChecks {
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
         this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
+        this.assertions = new AssertionsCheck(run.cluster());
+        if (settings.invariants()) { add(assertions, null); }
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
@@ -245,7 +248,7 @@ public final class RunChecks {
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-            ledger = CheckLedger.completed(all, activity, undecided);
+            ledger = CheckLedger.completed(listed(), activity, undecided);
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
         }
@@ -259,7 +262,11 @@ public final class RunChecks {
 
     /** Returns the ledger of a run that a violation ended. */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
-        return CheckLedger.cutShort(all, activity, violation);
+        return CheckLedger.cutShort(listed(), activity, violation); }
+
+    /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
+    private List<Invariant> listed() {
+        return all.stream().filter(check -> !check.equals(assertions) || assertions.examined().count() > 0).toList();
     }
 
     /**

@@ -82,8 +82,8 @@ final class ProcessRun implements Observer, AutoCloseable {
         }
     }
 
-    void start(BooleanSupplier isStopped) {
-        processes.start(Objects.requireNonNull(links), isStopped);
+    void start(RealTimeHost host, BooleanSupplier isStopped) {
+        processes.start(Objects.requireNonNull(links), host::postEvent, isStopped);
         resources().beginRun();
     }
 

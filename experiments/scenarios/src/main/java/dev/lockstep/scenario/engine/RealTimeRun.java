@@ -218,7 +218,7 @@ public final class RealTimeRun {
         try (processes;
                 host) {
             if (processes != null) {
-                processes.start(() -> isStopped);
+                processes.start(host, () -> isStopped);
             }
             host.run(duration);
         } catch (InvariantViolation e) {

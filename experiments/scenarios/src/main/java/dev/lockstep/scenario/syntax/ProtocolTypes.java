@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
@@ -35,6 +36,8 @@ public final class ProtocolTypes {
         }
     };
 
+    private static final String EVENTS = "dev/lockstep/application/Events";
+
     /** Wrapper messages, which have the kind name of the message that they contain. */
     private static final List<String> WRAPPERS = List.of(
             ProtocolCode.name(QuorumRpc.Request.class),
@@ -52,6 +55,10 @@ public final class ProtocolTypes {
             "java/util/Collections$");
 
     private final boolean isComplete;
+
+    /** Whether an application may emit events, whose names are arbitrary. */
+    private final boolean hasApplication;
+
     private final Map<TriggerPoint, SortedSet<String>> declared = new EnumMap<>(TriggerPoint.class);
 
     /** The trigger points at which the protocol computes type names at run time. */
@@ -68,6 +75,7 @@ public final class ProtocolTypes {
         ProtocolCode code = new ProtocolCode(protocol);
         loader = protocol.getClassLoader();
         isComplete = code.isComplete();
+hasApplication = ExternalSystem.class.isAssignableFrom(protocol) || code.classes().stream().anyMatch(file -> file.name().equals(EVENTS));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
@@ -144,8 +152,7 @@ public final class ProtocolTypes {
     boolean accepts(TriggerPoint point, String type) {
         return !isComplete
                 || TypeNames.isUnchecked(type)
-                || declares(point, type)
-                || (computed.contains(point) && computedNames.isPossible(type))
+                || declares(point, type) || (point == TriggerPoint.EMIT && hasApplication) || (computed.contains(point) && computedNames.isPossible(type))
                 || (point == TriggerPoint.WRITE && isJdkValue(type));
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.child;
 
+import dev.lockstep.threads.GuestEvents;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ExternalSystem;
@@ -53,7 +54,7 @@ public final class ChildMain {
     /** Starts the server or client that Lockstep names. */
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> PARENT.abort(cause));
-        LOG.install();
+        LOG.install(); GuestEvents.installInJvm(PARENT);
         startDaemon("lockstep-usage", USAGE);
         Frame program = PROGRAM.join();
         boolean isServer = program.kind() == Frame.Kind.SERVER;
@@ -79,7 +80,7 @@ public final class ChildMain {
             switch (frame.kind()) {
                 case SERVER, CLIENT -> PROGRAM.complete(frame);
                 case PROBE_HEAP -> USAGE.requestProbe();
-                case ROUTE -> PARENT.routed(frame);
+                case ROUTE, RECORDED -> PARENT.replied(frame);
                 case INVOKE -> threads.execute(() -> deliver(Frames.invoke(frame)));
                 case LOAD_ENDED ->
                     threads.execute(

@@ -1,5 +1,7 @@
 package dev.lockstep.server.child;
 
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.CpuWork;
@@ -31,7 +33,7 @@ final class Parent implements GuestServices {
     private final DataInputStream in;
     private final Frame machine;
     private final AtomicLong requests = new AtomicLong();
-    private final Map<Long, CompletableFuture<Frame>> routes = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Frame>> replies = new ConcurrentHashMap<>();
 
     /** Opens the pipes, which are not the standard streams because the JVM and the server use those. */
     Parent() {
@@ -71,27 +73,29 @@ final class Parent implements GuestServices {
 
     /** Returns where to connect in order to reach a port of a node. */
     InetSocketAddress route(int node, int port) {
-        long request = requests.incrementAndGet();
-        CompletableFuture<Frame> reply = new CompletableFuture<>();
-        routes.put(request, reply);
-        write(Frame.of(Kind.CONNECT, request, node, port));
-        Frame route = reply.join();
+        Frame route = request(Kind.CONNECT, List.of(node, port));
         return new InetSocketAddress(route.text(1), route.integer(2));
     }
 
-    void routed(Frame route) {
-        Objects.requireNonNull(routes.remove(route.number(0))).complete(route);
-    }
+    private Frame request(Kind kind, List<?> fields) {
+ long request = requests.incrementAndGet();
+ CompletableFuture<Frame> reply = new CompletableFuture<>();
+ replies.put(request, reply);
+ write(Frame.of(kind, request, fields));
+ return reply.join();
+ }
+
+ void replied(Frame reply) { Objects.requireNonNull(replies.remove(reply.number(0))).complete(reply); }
 
     @Override
     public int id() {
         return machine.integer(0);
     }
 
-    @Override
-    public void emit(ProtocolEvent event) {
-        write(Frames.of(event));
-    }
+    /** Waits for an application's event to be recorded, so that it precedes all that the application causes afterwards. */
+ @Override public void emit(ProtocolEvent event) {
+ Frame frame = Frames.of(event);
+ if (event instanceof ApplicationEvent || event instanceof AssertionEvent) { request(Kind.ORDERED_EVENT, frame.fields()); } else { write(frame); } }
 
     @Override
     public void abort(Throwable cause) {
@@ -122,10 +126,8 @@ final class Parent implements GuestServices {
         throw new UnsupportedOperationException();
     }
 
-    @Override
-    public void sometimes(boolean condition, String name) {
-        throw new UnsupportedOperationException();
-    }
+    /** Only explorations report these assertions, and they are simulated. */
+@Override public void sometimes(boolean condition, String name) {}
 
     @Override
     public void onLoggedException(Consumer<Throwable> listener) {

@@ -33,7 +33,7 @@ final class Child {
     private static final long PROBE = -1;
 
     /** The parts of a run that all children use. */
-    record Surroundings(Installation files, Reaper reaper, LinkProxy proxy, ProcessCluster.Setup setup) {}
+    record Surroundings(Installation files, Reaper reaper, LinkProxy proxy, ProcessCluster.Setup setup, ProcessCluster.Publisher publisher) {}
 
     private final int node;
     private final Surroundings run;
@@ -166,7 +166,11 @@ final class Child {
     private void handle(Frame frame) throws IOException {
         switch (frame.kind()) {
             case EVENT -> add(Frames.event(frame));
-            case USAGE -> meter.reported(frame.number(0), frame.integer(1), frame.number(2));
+            case ORDERED_EVENT -> {
+ run.publisher.publish(node, Frames.event(frame.body(Frame.Kind.EVENT)));
+ send(Frame.of(Frame.Kind.RECORDED, frame.text(0)));
+ }
+ case USAGE -> meter.reported(frame.number(0), frame.integer(1), frame.number(2));
             case COLLECTION -> meter.collected(frame.number(0), frame.number(1));
             case HISTOGRAM -> probed(frame);
             case BIND -> binds(frame.integer(0));

@@ -22,14 +22,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The JVMs of one run. */
 public final class ChildProcesses implements ProcessCluster {
     private final Setup setup;
-    private final UnaryOperator<Node> decorator;
+    private final BiFunction<Integer, Node, Node> decorator;
     private final List<Map<Record, Launch>> launches = new ArrayList<>();
     private final List<ProcessMeter> meters = new ArrayList<>();
     private final Map<Integer, Child> children = new ConcurrentHashMap<>();
@@ -40,9 +40,9 @@ public final class ChildProcesses implements ProcessCluster {
      * Resolves the jars of every start, so that no download or mistake interrupts the run. Starts nothing.
      *
      * @param launcher returns how a node is started with some options of the protocol
-     * @param decorator wraps each node
+     * @param decorator wraps the node with an id
      */
-    public ChildProcesses(Setup setup, BiFunction<Integer, Record, Launch> launcher, UnaryOperator<Node> decorator) {
+    public ChildProcesses(Setup setup, BiFunction<Integer, Record, Launch> launcher, BiFunction<Integer, Node, Node> decorator) {
         if (!System.getProperty("os.name").equals("Linux")) {
             throw new IllegalArgumentException(
                     "real processes require Linux, where each node can have a loopback address");
@@ -66,7 +66,7 @@ public final class ChildProcesses implements ProcessCluster {
     }
 
     @Override
-    public void start(Links links, BooleanSupplier isStopped) {
+    public void start(Links links, Publisher publisher, BooleanSupplier isStopped) {
         // random, so that concurrent runs can use the same ports; 127.0.x.y belongs to the system
         Subnet subnet = new Subnet(ThreadLocalRandom.current().nextInt(1 << 8, 255 << 8));
         try {
@@ -75,8 +75,7 @@ public final class ChildProcesses implements ProcessCluster {
             run = new Child.Surroundings(
                     new Installation(temporary, subnet, setup),
                     reaper,
-                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))),
-                    setup);
+                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))), setup, publisher);
         } catch (IOException e) {
             throw new UnsupportedGuestException("cannot prepare the real processes: " + e);
         }
@@ -89,7 +88,7 @@ public final class ChildProcesses implements ProcessCluster {
     @Override
     public Node node(NodeContext context, Record options, Consumer<Message> inbox) {
         Child child = context.hostServices().isRestart() ? launch(context.id(), options) : child(context.id());
-        return decorator.apply(new ChildNode(child, () -> inbox.accept(new ChildNode.Output())));
+        return decorator.apply(context.id(), new ChildNode(child, () -> inbox.accept(new ChildNode.Output())));
     }
 
     private Child launch(int node, Record options) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.application.EventSink;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.server.child.ChildMain;
 import dev.lockstep.threads.GuestServices;
@@ -35,7 +36,7 @@ final class ClassPaths {
                 addHost(entries);
             }
         }
-        for (Class<?> type : List.of(ChildMain.class, GuestServices.class, LogLine.class)) {
+        for (Class<?> type : List.of(ChildMain.class, GuestServices.class, EventSink.class, LogLine.class)) {
             add(path(type.getProtectionDomain().getCodeSource().getLocation()), entries);
         }
         return List.copyOf(entries);
