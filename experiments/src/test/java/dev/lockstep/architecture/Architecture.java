@@ -90,7 +90,8 @@ final class Architecture {
     Architecture(String base) {
         this.base = base;
         // sim-kernel sees nobody
-        arrow("application"); arrow("random");
+        arrow("application");
+        arrow("random");
         arrow("node", "random");
         arrow("host", "hosting", "node", "random");
         arrow("check", "hosting", "host", "node", "random");

@@ -20,7 +20,8 @@ class ReleasedSignaturesTest {
     @ValueSource(
             strings = {
                 "sim-kernel",
-                "sim-kernel/application", "sim-kernel/threads",
+                "sim-kernel/application",
+                "sim-kernel/threads",
                 "network-models/values",
                 "network-models",
                 "protocols",

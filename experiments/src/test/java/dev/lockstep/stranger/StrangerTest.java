@@ -32,7 +32,8 @@ class StrangerTest {
     /** Seen from this module, which is the working directory of its tests. */
     private static final List<Path> MODULES = Stream.of(
                     "../sim-kernel",
-                    "../sim-kernel/application", "../sim-kernel/threads",
+                    "../sim-kernel/application",
+                    "../sim-kernel/threads",
                     "../network-models",
                     "../network-models/values",
                     "../protocols",

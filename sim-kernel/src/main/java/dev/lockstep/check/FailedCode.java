@@ -30,7 +30,8 @@ public final class FailedCode {
     public static final String DEADLOCK = "deadlock";
 
     private static final List<String> HOST_PACKAGES = List.of(
-            "dev.lockstep.application.", "dev.lockstep.byzantine.",
+            "dev.lockstep.application.",
+            "dev.lockstep.byzantine.",
             "dev.lockstep.check.",
             "dev.lockstep.host.",
             "dev.lockstep.hosting.",

@@ -10,7 +10,11 @@ public sealed interface AssertionEvent extends DiagnosticEvent {
     /** The assertion was true for the first time in this process. */
     record AssertionHeld(String name) implements AssertionEvent {
 
-@Override public String toString() { return "satisfies the assertion " + name; } }
+        @Override
+        public String toString() {
+            return "satisfies the assertion " + name;
+        }
+    }
 
     /**
      * The assertion was false.
@@ -20,5 +24,9 @@ public sealed interface AssertionEvent extends DiagnosticEvent {
      */
     record AssertionFailed(ApplicationEvent assertion, String site) implements AssertionEvent {
 
-@Override public String toString() { return "violates the assertion " + assertion; } }
+        @Override
+        public String toString() {
+            return "violates the assertion " + assertion;
+        }
+    }
 }

@@ -1,9 +1,9 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
@@ -287,8 +287,10 @@ final class Callback implements NodeContext, StorageHost {
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
         if (points != null && !(event instanceof DiagnosticEvent)) {
-            String type = event instanceof ApplicationEvent named ? named.name() : event.getClass().getSimpleName();
-points.reach(TriggerPoint.EMIT, type, event, node, TriggerListener.NO_PEER, startNanos);
+            String type = event instanceof ApplicationEvent named
+                    ? named.name()
+                    : event.getClass().getSimpleName();
+            points.reach(TriggerPoint.EMIT, type, event, node, TriggerListener.NO_PEER, startNanos);
         }
     }
 

@@ -77,6 +77,11 @@ public interface ExternalSystem<O extends Record> {
         return true;
     }
 
+    /** Returns the names of the "sometimes" assertions that are known to be in the system's code without running it. */
+    default List<String> sometimesAssertions(O options) {
+        return List.of();
+    }
+
     /** What the nodes have been exposed to. */
     enum Faults {
         /** There was no fault, and the network loses no messages. */

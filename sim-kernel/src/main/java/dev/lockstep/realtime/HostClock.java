@@ -21,16 +21,20 @@ final class HostClock {
     private volatile long originNanos;
     private volatile Instant origin = Instant.now();
     private volatile boolean isStarted;
-private volatile boolean isSuspended;
+    private volatile boolean isSuspended;
     private volatile Instant suspendedSince = Instant.MAX;
 
     void start() {
         originNanos = System.nanoTime();
-        origin = Instant.now(); isStarted = true; }
+        origin = Instant.now();
+        isStarted = true;
+    }
 
-boolean isStarted() { return isStarted; }
+    boolean isStarted() {
+        return isStarted;
+    }
 
-/** Converts an instant outside any suspension to the time of the run. */
+    /** Converts an instant outside any suspension to the time of the run. */
     long nanosAt(Instant moment) {
         long nanos = Duration.between(origin, moment).toNanos();
         for (Suspension suspension : suspensions) {

@@ -298,7 +298,8 @@ public final class RealTimeHost implements Host, AutoCloseable {
         run.submit(batch);
     }
 
-    @Override public void publish(int node, ProtocolEvent event) {
+    @Override
+    public void publish(int node, ProtocolEvent event) {
         confinement.requireAccess();
         coordinator.publish(coordinator.nowNanos(), node, event);
     }

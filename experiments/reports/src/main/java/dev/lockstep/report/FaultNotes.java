@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.protocol.ExternalSystem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NumberFormats;
@@ -9,6 +8,7 @@ import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
@@ -56,8 +56,11 @@ public final class FaultNotes {
     /** Returns a note for each log pattern that produced no event in a run with these metrics. */
     static List<String> ofLogEvents(Map<String, Number> metrics) {
         return metrics.entrySet().stream()
-                .filter(metric -> metric.getKey().startsWith(ExternalSystem.LOG_EVENTS) && metric.getValue().doubleValue() == 0)
-                .map(metric -> "note: no line matched log.events." + metric.getKey().substring(ExternalSystem.LOG_EVENTS.length()) + ", so that event never occurred")
+                .filter(metric -> metric.getKey().startsWith(ExternalSystem.LOG_EVENTS)
+                        && metric.getValue().doubleValue() == 0)
+                .map(metric -> "note: no line matched log.events."
+                        + metric.getKey().substring(ExternalSystem.LOG_EVENTS.length())
+                        + ", so that event never occurred")
                 .toList();
     }
 
@@ -71,9 +74,9 @@ public final class FaultNotes {
     /** Returns the notes for a run on real threads and its simulation, labelled where they differ. */
     static List<String> of(Comparison comparison) {
         List<String> real = new ArrayList<>(of(comparison.real().faults()));
-real.addAll(ofLogEvents(comparison.real().measures()));
+        real.addAll(ofLogEvents(comparison.real().measures()));
         List<String> virtual = new ArrayList<>(of(comparison.virtual().result().faults()));
-virtual.addAll(ofLogEvents(comparison.virtual().result().measures()));
+        virtual.addAll(ofLogEvents(comparison.virtual().result().measures()));
         return Stream.concat(
                         real.stream()
                                 .map(note -> virtual.contains(note)

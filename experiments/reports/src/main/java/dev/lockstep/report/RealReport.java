@@ -72,7 +72,7 @@ public final class RealReport {
         new ResourceSummary(real).addTo(report);
         report.notes(List.of(LatencyCorrelation.of(real).text())).notes(new LeakText(real).sentences());
         report.notes(CryptographyNote.of(real)).notes(FaultNotes.ofLogEvents(real.measures()));
-report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
+        report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
         report.section("Metrics").table(summary(real));
         addCharts(report, real, null);
         ResourceTables.addTo(report, real, null);

@@ -85,7 +85,8 @@ public final class RunReport {
         report.section("Messages").charts(charts::messages).table(traffic(result));
         report.section(Report.CHECKS)
                 .gap()
-                .notes(RunSummary.overloadNotes(result)).notes(FaultNotes.ofLogEvents(result.measures()))
+                .notes(RunSummary.overloadNotes(result))
+                .notes(FaultNotes.ofLogEvents(result.measures()))
                 .notes(FaultNotes.of(result.faults()));
         report.checks(CheckSummary.of(result.checks()));
         report.cost(RunSentences.cost(result));

@@ -65,7 +65,7 @@ final class RunSummary {
         List<Part> checks = addChecks(CheckSummary.of(result.checks()));
         overloadNotes(result).forEach(note -> fit(note, 2).forEach(this::add));
         FaultNotes.ofLogEvents(result.measures()).forEach(note -> fit(note, 2).forEach(this::add));
-Part notes = add(room -> ineffectiveFaults(result, room));
+        Part notes = add(room -> ineffectiveFaults(result, room));
         Part firstGap = gap();
         addOperations(result);
         addAdministration(result);

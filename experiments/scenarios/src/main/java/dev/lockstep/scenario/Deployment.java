@@ -202,6 +202,14 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : List.of();
     }
 
+    /** Returns the {@link ExternalSystem#sometimesAssertions}. Those of other protocols are found by instrumentation. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    public List<String> sometimesAssertions() {
+        return ungrouped() instanceof ExternalSystem<?> system
+                ? ((ExternalSystem<O>) system).sometimesAssertions(options)
+                : List.of();
+    }
+
     /** Returns the default options, or for an {@link ExternalSystem} the simplest that define the same system. */
     @SuppressWarnings("unchecked") // a protocol has only one options type
     public O simplestOptions() {

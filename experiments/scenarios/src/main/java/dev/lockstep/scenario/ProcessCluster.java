@@ -1,10 +1,10 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.realtime.ProcessMeter;
 import java.nio.file.Path;
@@ -46,7 +46,9 @@ public interface ProcessCluster extends AutoCloseable {
     }
 
     /** Passes events to the observers in the order of the calls. Thread-safe. */
-    interface Publisher { void publish(int node, ProtocolEvent event); }
+    interface Publisher {
+        void publish(int node, ProtocolEvent event);
+    }
 
     /** Starts all processes, and waits until they serve or the run is stopped. */
     void start(Links links, Publisher publisher, BooleanSupplier isStopped);

@@ -111,6 +111,8 @@ final class CausalTraceBuilder {
         // the times of conflicting operations matter, so each has its own line
         return merged < MAX_MERGED_CLAUSES
                 && candidate.period() == next.period()
+                && !candidate.isOfApplication()
+                && !next.isOfApplication()
                 && !(recording.conflict().isPresent() && next.observed().payload() instanceof ClientEvent)
                 && candidate.description().needsSubject()
                 && next.description().needsSubject()
@@ -129,7 +131,7 @@ final class CausalTraceBuilder {
         }
         text.append(
                 candidate.description().needsSubject() ? candidate.description().clause() : withRole(candidate));
-        if (candidate.description().needsSubject() && observed.node() >= 0) {
+        if (candidate.description().needsSubject() && observed.node() >= 0 && !candidate.isOfApplication()) {
             text.append(reason(observed));
         }
         if (!others.isEmpty()) {

@@ -1,13 +1,13 @@
 package dev.lockstep.story;
 
-import dev.lockstep.hosting.ApplicationEvent;
-import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.control.Decision;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -60,11 +60,12 @@ final class EventFormatter {
                     Weight.TURN, "controller " + decision.controller() + ": " + decision.changes(), true);
         }
         if (event instanceof LogLine line) {
-            return Description.of(Telling.step("logs " + LibraryLog.text(line))); } else if (event instanceof ApplicationEvent) {
- return Description.of(Telling.turn("emits " + event));
-} else if (event instanceof AssertionEvent assertion) {
- return new Description(Weight.DETAIL, assertion.toString(), true);
-}
+            return Description.of(Telling.step("logs " + LibraryLog.text(line)));
+        } else if (event instanceof ApplicationEvent) {
+            return Description.of(Telling.turn("emits " + event));
+        } else if (event instanceof AssertionEvent assertion) {
+            return new Description(Weight.DETAIL, assertion.toString(), true);
+        }
         Telling narration = narrator.tell(observed.node(), event);
         return narration == null ? new Description(null, generic(event), true) : Description.of(narration);
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.story;
 
-import dev.lockstep.hosting.ApplicationEvent;
-import com.google.common.collect.Multiset;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Telling.Weight;
@@ -77,6 +77,7 @@ final class EventSelector {
         /** Returns whether another node does the same at about the same time, so that one sentence covers both. */
         boolean canMergeWith(Candidate other) {
             return period == other.period
+                    && !isOfApplication()
                     && description.needsSubject()
                     && other.description.needsSubject()
                     && description.clause().equals(other.description.clause())
@@ -84,8 +85,13 @@ final class EventSelector {
                     && Math.abs(observed.timeNanos() - other.observed.timeNanos()) <= SAME_TIME_NANOS;
         }
 
+        /** Returns whether this is an application's event. Their order and times matter, so each has its own line. */
+        boolean isOfApplication() {
+            return observed.payload() instanceof ApplicationEvent;
+        }
+
         private String kind() {
-            return NotableEvents.kindOf(observed) + " " + observed.node();
+            return observed.payload().getClass().getName() + " " + observed.node();
         }
     }
 
@@ -103,7 +109,7 @@ final class EventSelector {
                 notables.stream().map(formatter::describe).toList();
         double laterFaults = 0;
         double laterMajorEvents = 0;
-Multiset<List<Integer>> laterOfApplication = HashMultiset.create();
+        Multiset<List<Integer>> laterOfApplication = HashMultiset.create();
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = descriptions.get(i);
@@ -114,12 +120,16 @@ Multiset<List<Integer>> laterOfApplication = HashMultiset.create();
             // a fault is not outdated by the elections that it causes
             double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
             boolean isOfApplication = observed.payload() instanceof ApplicationEvent;
- // an application's event is outdated only by equally related ones of its node, which may have stalled long ago
- double agePenalty = isOfApplication ? laterOfApplication.add(List.of(observed.node(), sharedValues(observed)), 1) : AGE_PENALTY * age;
- double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, agePenalty);
+            // an application's event is outdated only by equally related ones of its node, which may have stalled long
+            // ago
+            double agePenalty = isOfApplication
+                    ? laterOfApplication.add(List.of(observed.node(), sharedValues(observed)), 1)
+                    : AGE_PENALTY * age;
+            double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, agePenalty);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
-                double repetitionPenalty = sharedValues(observed) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
+                double repetitionPenalty =
+                        isOfApplication ? 0 : REPETITION_PENALTY / (sharedValues(observed) > 0 ? 3 : 1);
                 long period = isViolating(observed) ? -1 : recording.recorder().periodOf(observed);
                 candidates.add(new Candidate(observed, description, score, repetitionPenalty, period));
             }

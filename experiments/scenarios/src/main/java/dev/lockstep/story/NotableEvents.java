@@ -45,8 +45,10 @@ final class NotableEvents {
     }
 
     /** Returns the class of an event, or the name and node of an application's, so that busy nodes do not displace a stalled one. */
-    static Object kindOf(ObservedEvent observed) {
-        return observed.payload() instanceof ApplicationEvent event ? List.of(event.name(), observed.node()) : observed.payload().getClass();
+    private static Object kindOf(ObservedEvent observed) {
+        return observed.payload() instanceof ApplicationEvent event
+                ? List.of(event.name(), observed.node())
+                : observed.payload().getClass();
     }
 
     /** Returns whether events related to {@code wanted} may have been dropped. */

@@ -1,8 +1,8 @@
 package dev.lockstep.story;
 
-import dev.lockstep.hosting.ApplicationEvent;
 import com.google.common.collect.Iterables;
 import dev.lockstep.check.ViolationFacts;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.Parts;
@@ -159,11 +159,11 @@ final class ViolationScope {
     }
 
     private void read(ProtocolEvent event, Consumer<Subject> reader) {
- if (event instanceof ApplicationEvent named) {
- named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
- return;
- }
- Parts.leaves(event, (field, value) -> {
+        if (event instanceof ApplicationEvent named) {
+            named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
+            return;
+        }
+        Parts.leaves(event, (field, value) -> {
             if (value instanceof Long || value instanceof Integer) {
                 reader.accept(new Subject(kindOf(field), ((Number) value).longValue()));
             } else if (value instanceof String) {

@@ -107,7 +107,9 @@ final class Kinds {
         return new ServerOptions.Log(
                 kind.first() == 0 && !common.leader().isEmpty() ? common.leader() : own.leader(),
                 Stream.concat(common.forbidden().stream(), own.forbidden().stream())
-                        .distinct().toList(), merged(common.events(), own.events()));
+                        .distinct()
+                        .toList(),
+                merged(common.events(), own.events()));
     }
 
     /** Returns the address of a kind with its placeholders replaced, or null if it has none. */

@@ -33,7 +33,8 @@ final class LogEventCounts implements Measure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof LogLine line) {
-            patterns.get(node).forEach((name, pattern) -> counts.merge(name, pattern.matches(line) ? 1L : 0L, Long::sum));
+            patterns.get(node)
+                    .forEach((name, pattern) -> counts.merge(name, pattern.matches(line) ? 1L : 0L, Long::sum));
         }
     }
 

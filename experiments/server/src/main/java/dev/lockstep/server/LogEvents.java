@@ -11,7 +11,6 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
 import java.util.Map;
 
-
 /** A node decorator that follows each log line with the events of {@code options.log.events} whose patterns it matches. */
 final class LogEvents implements NodeWrapper {
 

@@ -1,11 +1,11 @@
 package dev.lockstep.server;
 
-import java.util.Map;
-import java.util.TreeMap;
 import dev.lockstep.hosting.LogLine;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +18,7 @@ final class LogPattern {
     private static final Pattern UNSEEN_LEVEL = Pattern.compile("FATAL|DEBUG|TRACE|FINE(R|ST)?\\b");
 
     private static final Pattern QUOTED = Pattern.compile("\\\\Q.*?(\\\\E|$)|\\\\.");
- private static final Pattern GROUP_NAME = Pattern.compile("\\(\\?<([a-zA-Z][a-zA-Z0-9]*)>");
+    private static final Pattern GROUP_NAME = Pattern.compile("\\(\\?<([a-zA-Z][a-zA-Z0-9]*)>");
 
     private final Matcher matcher;
     private final String levelsNamed;
@@ -42,9 +42,14 @@ final class LogPattern {
 
     /** Returns the text of each named group that took part in the match, or empty if the line does not match. */
     Optional<Map<String, String>> groupsIn(LogLine line) {
-        if (!matches(line)) { return Optional.empty(); }
+        if (!matches(line)) {
+            return Optional.empty();
+        }
         Map<String, String> groups = new TreeMap<>();
-        GROUP_NAME.matcher(QUOTED.matcher(toString()).replaceAll("_")).results().forEach(name -> groups.compute(name.group(1), (group, absent) -> matcher.group(group)));
+        GROUP_NAME
+                .matcher(QUOTED.matcher(toString()).replaceAll("_"))
+                .results()
+                .forEach(name -> groups.compute(name.group(1), (group, absent) -> matcher.group(group)));
         return Optional.of(groups);
     }
 

@@ -38,7 +38,10 @@ final class OptionNotes {
                     .forbidden()
                     .forEach(pattern ->
                             LogPattern.note("options.log.forbidden", pattern).ifPresent(found.notes::add));
- ofKind.log().eventPatterns().forEach((name, pattern) -> LogPattern.note("options.log.events." + name, pattern.toString()).ifPresent(found.notes::add));
+            ofKind.log()
+                    .eventPatterns()
+                    .forEach((name, pattern) -> LogPattern.note("options.log.events." + name, pattern.toString())
+                            .ifPresent(found.notes::add));
         }
         return found.notes.stream().distinct().toList();
     }

@@ -112,24 +112,33 @@ public record ServerOptions(
      * @param forbidden match what no node may log
      * @param events match the lines that become events, by name; named groups become fields; null for none
      */
-    public record Log(String leader, List<String> forbidden, @Nullable Map<String, String> events) {
+    public record Log(
+            String leader, List<String> forbidden, @Nullable Map<String, String> events) {
         /** Validates the patterns. */
         public Log {
             forbidden = List.copyOf(forbidden);
             requirePattern("leader", leader);
             forbidden.forEach(pattern -> requirePattern("forbidden", pattern));
- events = sortedOrNull(events);
- if (events != null) { events.forEach((name, pattern) -> {
-   if (name.isBlank() || pattern.isBlank()) { throw new IllegalArgumentException("events." + name + "=" + pattern + " must have a name and a pattern"); }
-   requirePattern("events." + name, pattern); }); }
- }
+            events = sortedOrNull(events);
+            if (events != null) {
+                events.forEach((name, pattern) -> {
+                    if (name.isBlank() || pattern.isBlank()) {
+                        throw new IllegalArgumentException(
+                                "events." + name + "=" + pattern + " must have a name and a pattern");
+                    }
+                    requirePattern("events." + name, pattern);
+                });
+            }
+        }
 
- /** Returns new matchers for the events, by name. */
- Map<String, LogPattern> eventPatterns() {
-  Map<String, LogPattern> patterns = new TreeMap<>();
-  if (events != null) { events.forEach((name, pattern) -> patterns.put(name, new LogPattern(pattern))); }
-  return patterns;
- }
+        /** Returns new matchers for the events, by name. */
+        Map<String, LogPattern> eventPatterns() {
+            Map<String, LogPattern> patterns = new TreeMap<>();
+            if (events != null) {
+                events.forEach((name, pattern) -> patterns.put(name, new LogPattern(pattern)));
+            }
+            return patterns;
+        }
 
         /** Returns no patterns. */
         public static Log defaults() {

@@ -1,6 +1,5 @@
 package dev.lockstep.server;
 
-import dev.lockstep.protocol.Measure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Comparators;
@@ -16,6 +15,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
@@ -205,7 +205,9 @@ public final class ServerProtocol
         return new ChildProcesses(
                 setup,
                 (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
-                (node, process) -> decorated(process, optionsOf((ServerOptions) setup.options().apply(node).get(0), node)));
+                (node, process) -> decorated(
+                        process,
+                        optionsOf((ServerOptions) setup.options().apply(node).get(0), node)));
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
@@ -269,13 +271,16 @@ public final class ServerProtocol
         } catch (InvalidInputException e) {
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
-        return decorated(launched(program, options, placeholders)
-                .withHosts(cluster.size(), options.nodeKinds().nodeNames())
-                .withPreemption(options.preemption())
-                .withSocketBuffer(options.socketBufferBytes())
-                .withShortTransfers(options.shortTransfers())
-                .withDurableNewFiles(options.durableNewFiles())
-                .node(), options); }
+        return decorated(
+                launched(program, options, placeholders)
+                        .withHosts(cluster.size(), options.nodeKinds().nodeNames())
+                        .withPreemption(options.preemption())
+                        .withSocketBuffer(options.socketBufferBytes())
+                        .withShortTransfers(options.shortTransfers())
+                        .withDurableNewFiles(options.durableNewFiles())
+                        .node(),
+                options);
+    }
 
     private static Node decorated(Node process, ServerOptions options) {
         return LogEvents.around(new ExitReporter(process), options.log());
@@ -307,6 +312,12 @@ public final class ServerProtocol
         return classPath(options).stream().map(Path::toString).toList();
     }
 
+    @Override
+    public List<String> sometimesAssertions(ServerOptions options) {
+        return List.copyOf(SometimesScanner.namesIn(
+                new Kinds(options).ofEachKind().stream().flatMap(own -> classPath(own).stream())));
+    }
+
     private static List<Path> classPath(ServerOptions options) {
         return ClassPathEntries.resolve(
                 "options.jars", Placeholders.of(options.variables()).expand("jars", options.jars()));
@@ -335,7 +346,8 @@ public final class ServerProtocol
     }
 
     private static boolean hasLogEvents(ServerOptions options) {
-        return new Kinds(options).ofEachKind().stream().anyMatch(own -> own.log().events() != null);
+        return new Kinds(options)
+                .ofEachKind().stream().anyMatch(own -> own.log().events() != null);
     }
 
     @Override

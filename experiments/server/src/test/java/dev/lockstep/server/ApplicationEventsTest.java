@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.application.Events;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.explore.Coverage;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Processes;
@@ -20,10 +22,14 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.story.Recording;
+import dev.lockstep.story.Story;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.example.application.TokenRing;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,6 +41,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ApplicationEventsTest {
 
     private static final String WORKING = "options.log.events={worked: 'with token (?<token>\\d+)'}";
+
+    private static final String TEST_CLASSES =
+            TokenRing.class.getProtectionDomain().getCodeSource().getLocation().getPath();
 
     private static Scenario scenario(String... assignments) {
         return ScenarioTree.parse("""
@@ -86,7 +95,8 @@ final class ApplicationEventsTest {
 
     @Test
     void aRunWithoutAssertionsDoesNotListTheCheck() {
-        assertThat(Runner.run(scenario("duration=1ms", "options.arguments=['1', none]"), 1).checks())
+        assertThat(Runner.run(scenario("duration=1ms", "options.arguments=['1', none]"), 1)
+                        .checks())
                 .noneMatch(check -> check.name().equals("assertions"));
     }
 
@@ -122,7 +132,9 @@ final class ApplicationEventsTest {
         Scenario scenario =
                 scenario("faults=[{trigger: {when: EMIT, type: acquired, nth: 2, inject: [{kill: {node: self}}]}}]");
 
-        assertThat(eventsOf(scenario)).contains("1 acquired lock=job token=1").doesNotContain("1 acquired lock=job token=3");
+        assertThat(eventsOf(scenario))
+                .contains("1 acquired lock=job token=1")
+                .doesNotContain("1 acquired lock=job token=3");
     }
 
     @Test
@@ -139,6 +151,40 @@ final class ApplicationEventsTest {
         assertThat(result.measures()).containsEntry("logEvents.worked", 6L).containsEntry("logEvents.idle", 0L);
         assertThat(result.fingerprint()).isEqualTo(Runner.run(scenario(), 1).fingerprint());
         assertThat(LockstepMapper.json().write(scenario().options())).doesNotContain("events");
+    }
+
+    @Test
+    void sometimesAssertionsAreFoundWithoutReachingThem() {
+        assertThat(scenario("options.jars=['" + TEST_CLASSES + "']")
+                        .deployment()
+                        .sometimesAssertions())
+                .contains("second-server", "swallowed");
+    }
+
+    @Test
+    void theCausalTraceShowsTheLatestEventsInOrder() {
+        Recording recording =
+                Recording.of(scenario("options.variables.mistake=asserts"), 1, null, 1_000, ProgressListener.NONE);
+
+        assertThat(recording.story(Story.USUAL_SENTENCES).text())
+                .containsSubsequence(
+                        "node 0 emits acquired lock=job token=2",
+                        "node 0 emits released lock=job",
+                        "node 1 emits acquired lock=job token=3",
+                        "assertions is violated");
+    }
+
+    @Test
+    void coverageDistinguishesEventsByNameOnly() {
+        assertThat(statesOf("acquired", "7"))
+                .isEqualTo(statesOf("acquired", "8"))
+                .isNotEqualTo(statesOf("released", "7"));
+    }
+
+    private static Set<Long> statesOf(String name, String token) {
+        Coverage coverage = new Coverage(new Cluster(1, 0));
+        coverage.observe(0, 0, new ApplicationEvent(name, Map.of("token", token)));
+        return coverage.states();
     }
 
     @Test

@@ -16,6 +16,7 @@ public final class TokenRing {
     public static void main(String[] arguments) throws Exception {
         int id = Integer.parseInt(arguments[0]);
         Events.emit("booted");
+        Events.sometimes(id == 1, "second-server");
         try (ServerSocket listener = new ServerSocket(PORT)) {
             for (int token = id; token < TOKENS; token += 2) {
                 if (token > 0) {
@@ -41,6 +42,7 @@ public final class TokenRing {
                 default -> Events.always(token >= 0, "token-not-negative");
             }
         } catch (Throwable swallowed) {
+            Events.sometimes(true, "swallowed");
             System.out.println("swallowed");
         }
         Events.emit("released", "lock", "job");

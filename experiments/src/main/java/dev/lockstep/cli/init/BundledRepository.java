@@ -29,7 +29,8 @@ record BundledRepository(Path root, String version) {
     /** The direct and transitive dependencies of a new project. */
     static final List<String> JARS = List.of(
             "sim-kernel",
-            "application", "threads",
+            "application",
+            "threads",
             "values",
             "network-models",
             "protocols",

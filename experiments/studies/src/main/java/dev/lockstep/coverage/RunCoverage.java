@@ -53,6 +53,7 @@ public final class RunCoverage {
                 onSatisfied.accept(name);
             }
         });
+        assertions.addAll(run.scenario().deployment().sometimesAssertions());
         addOptions("", run.scenario().options());
     }
 

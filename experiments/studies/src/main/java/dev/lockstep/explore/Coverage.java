@@ -1,10 +1,8 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.hosting.ApplicationEvent;
-import java.util.Map;
-import java.util.TreeMap;
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.ProtocolEvent;
@@ -12,7 +10,9 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Mix;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Derives the abstract states of a run from the events that replicas emit. A state is a pair of different event types
@@ -58,7 +58,8 @@ public final class Coverage implements Observer {
             return;
         }
         Kind kind = event instanceof ApplicationEvent named
- ? applicationKinds.computeIfAbsent(named.name(), name -> new Kind(ContentHash.hash(name))) : kinds.get(event.getClass());
+                ? applicationKinds.computeIfAbsent(named.name(), name -> new Kind(ContentHash.hash(name)))
+                : kinds.get(event.getClass());
         Kind before = last[node];
         if (kind.number == before.number) {
             return;

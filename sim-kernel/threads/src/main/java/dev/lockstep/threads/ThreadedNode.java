@@ -137,7 +137,8 @@ final class ThreadedNode implements NodeWrapper {
             incarnation.provide(
                     SystemProperties.class,
                     new SystemProperties(ClassPathFiles.addProperty(incarnation, program.properties())));
-            incarnation.provide(ProcessLaunch.class, program.launch()); GuestEvents.install(incarnation, port);
+            incarnation.provide(ProcessLaunch.class, program.launch());
+            GuestEvents.install(incarnation, port);
             if (RuntimeFeature.COMPLETE_JDK.isIn(context)) {
                 incarnation.watchGaps(
                         CatchBlocks.OF_GUESTS, context.hostServices().isRestart());

@@ -81,7 +81,9 @@ public final class RunChecks {
         this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
         this.assertions = new AssertionsCheck(run.cluster());
-        if (settings.invariants()) { add(assertions, null); }
+        if (settings.invariants()) {
+            add(assertions, null);
+        }
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
@@ -262,11 +264,15 @@ public final class RunChecks {
 
     /** Returns the ledger of a run that a violation ended. */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
-        return CheckLedger.cutShort(listed(), activity, violation); }
+        return CheckLedger.cutShort(listed(), activity, violation);
+    }
 
     /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
     private List<Invariant> listed() {
-        return all.stream().filter(check -> !check.equals(assertions) || assertions.examined().count() > 0).toList();
+        return all.stream()
+                .filter(check ->
+                        !check.equals(assertions) || assertions.examined().count() > 0)
+                .toList();
     }
 
     /**

@@ -1,12 +1,12 @@
 package dev.lockstep.scenario.syntax;
 
-import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.QuorumRpc;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.scenario.Protocols;
@@ -75,7 +75,8 @@ public final class ProtocolTypes {
         ProtocolCode code = new ProtocolCode(protocol);
         loader = protocol.getClassLoader();
         isComplete = code.isComplete();
-hasApplication = ExternalSystem.class.isAssignableFrom(protocol) || code.classes().stream().anyMatch(file -> file.name().equals(EVENTS));
+        hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
+                || code.classes().stream().anyMatch(file -> file.name().equals(EVENTS));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
@@ -152,7 +153,9 @@ hasApplication = ExternalSystem.class.isAssignableFrom(protocol) || code.classes
     boolean accepts(TriggerPoint point, String type) {
         return !isComplete
                 || TypeNames.isUnchecked(type)
-                || declares(point, type) || (point == TriggerPoint.EMIT && hasApplication) || (computed.contains(point) && computedNames.isPossible(type))
+                || declares(point, type)
+                || (point == TriggerPoint.EMIT && hasApplication)
+                || (computed.contains(point) && computedNames.isPossible(type))
                 || (point == TriggerPoint.WRITE && isJdkValue(type));
     }
 

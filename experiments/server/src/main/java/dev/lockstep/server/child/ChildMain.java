@@ -1,11 +1,11 @@
 package dev.lockstep.server.child;
 
-import dev.lockstep.threads.GuestEvents;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.server.guest.ClientProcess;
 import dev.lockstep.server.guest.ServerProcess;
+import dev.lockstep.threads.GuestEvents;
 import dev.lockstep.threads.ThreadedGuest;
 import dev.lockstep.threads.jdk.Slf4jLoggers;
 import java.io.File;
@@ -54,7 +54,8 @@ public final class ChildMain {
     /** Starts the server or client that Lockstep names. */
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> PARENT.abort(cause));
-        LOG.install(); GuestEvents.installInJvm(PARENT);
+        LOG.install();
+        GuestEvents.installInJvm(PARENT);
         startDaemon("lockstep-usage", USAGE);
         Frame program = PROGRAM.join();
         boolean isServer = program.kind() == Frame.Kind.SERVER;

@@ -25,8 +25,9 @@ public record Frame(Kind kind, List<String> fields) {
         LOAD_ENDED,
         /** To a child: the id of a {@link #CONNECT}, and the address and port to use instead. */
         ROUTE,
-        /** To a child: the id of an {@link #ORDERED_EVENT} that has its place in the order of events. */ RECORDED,
-/** The child is about to connect: a request id, the node and the port. */
+        /** To a child: the id of an {@link #ORDERED_EVENT} that has its place in the order of events. */
+        RECORDED,
+        /** The child is about to connect: a request id, the node and the port. */
         CONNECT,
         /** The child is about to bind a TCP socket to a port, or another socket if that is 0. */
         BIND,
@@ -34,8 +35,9 @@ public record Frame(Kind kind, List<String> fields) {
         DATAGRAM,
         /** An event for the observers. */
         EVENT,
-        /** An event for which the child waits: a request id, and the fields of an {@link #EVENT}. */ ORDERED_EVENT,
-/** The bytes of heap in use, the number of threads, and the bytes allocated so far or a negative number. */
+        /** An event for which the child waits: a request id, and the fields of an {@link #EVENT}. */
+        ORDERED_EVENT,
+        /** The bytes of heap in use, the number of threads, and the bytes allocated so far or a negative number. */
         USAGE,
         /** A garbage collection: its pause in milliseconds or -1, and the bytes of heap after it. */
         COLLECTION,
@@ -87,7 +89,9 @@ public record Frame(Kind kind, List<String> fields) {
     }
 
     /** Returns the fields after the request id as a frame of another kind. */
-    public Frame body(Kind bodyKind) { return new Frame(bodyKind, fields.subList(1, fields.size())); }
+    public Frame body(Kind bodyKind) {
+        return new Frame(bodyKind, fields.subList(1, fields.size()));
+    }
 
     public String text(int index) {
         return fields.get(index);

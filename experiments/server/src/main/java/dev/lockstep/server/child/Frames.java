@@ -68,12 +68,17 @@ public final class Frames {
         if (event instanceof LogLine line) {
             return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text());
         } else if (event instanceof ApplicationEvent named) {
- return Frame.of(Kind.EVENT, "emitted", named.name(), counted(named.fields()));
- } else if (event instanceof AssertionHeld held) {
- return Frame.of(Kind.EVENT, "held", held.name());
- } else if (event instanceof AssertionFailed failed) {
- return Frame.of(Kind.EVENT, "violated", failed.site(), failed.assertion().name(), counted(failed.assertion().fields()));
- } else if (event instanceof ClientEvent.Succeeded done) {
+            return Frame.of(Kind.EVENT, "emitted", named.name(), counted(named.fields()));
+        } else if (event instanceof AssertionHeld held) {
+            return Frame.of(Kind.EVENT, "held", held.name());
+        } else if (event instanceof AssertionFailed failed) {
+            return Frame.of(
+                    Kind.EVENT,
+                    "violated",
+                    failed.site(),
+                    failed.assertion().name(),
+                    counted(failed.assertion().fields()));
+        } else if (event instanceof ClientEvent.Succeeded done) {
             Outcome outcome = done.outcome();
             return Frame.of(Kind.EVENT, "succeeded", done.operationId(), outcome.applied(), text(outcome.value()));
         } else if (event instanceof ClientEvent.Failed failed) {
@@ -126,9 +131,9 @@ public final class Frames {
             case "log" ->
                 new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
             case "emitted" -> applicationEvent(frame, 1);
- case "held" -> new AssertionHeld(frame.text(1));
- case "violated" -> new AssertionFailed(applicationEvent(frame, 2), frame.text(1));
- case "succeeded" ->
+            case "held" -> new AssertionHeld(frame.text(1));
+            case "violated" -> new AssertionFailed(applicationEvent(frame, 2), frame.text(1));
+            case "succeeded" ->
                 new ClientEvent.Succeeded(
                         frame.number(1), new Outcome(Boolean.parseBoolean(frame.text(2)), optional(frame.text(3))));
             case "failed" -> new ClientEvent.Failed(frame.number(1), frame.text(2));
@@ -142,11 +147,11 @@ public final class Frames {
     }
 
     private static ApplicationEvent applicationEvent(Frame frame, int first) {
- Iterator<String> in = frame.fields().listIterator(first);
- return new ApplicationEvent(in.next(), map(in));
- }
+        Iterator<String> in = frame.fields().listIterator(first);
+        return new ApplicationEvent(in.next(), map(in));
+    }
 
- private static String text(@Nullable Value value) {
+    private static String text(@Nullable Value value) {
         return value == null ? "" : value.sizeBytes() + ":" + value.text();
     }
 

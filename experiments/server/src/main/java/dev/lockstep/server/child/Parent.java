@@ -78,14 +78,16 @@ final class Parent implements GuestServices {
     }
 
     private Frame request(Kind kind, List<?> fields) {
- long request = requests.incrementAndGet();
- CompletableFuture<Frame> reply = new CompletableFuture<>();
- replies.put(request, reply);
- write(Frame.of(kind, request, fields));
- return reply.join();
- }
+        long request = requests.incrementAndGet();
+        CompletableFuture<Frame> reply = new CompletableFuture<>();
+        replies.put(request, reply);
+        write(Frame.of(kind, request, fields));
+        return reply.join();
+    }
 
- void replied(Frame reply) { Objects.requireNonNull(replies.remove(reply.number(0))).complete(reply); }
+    void replied(Frame reply) {
+        Objects.requireNonNull(replies.remove(reply.number(0))).complete(reply);
+    }
 
     @Override
     public int id() {
@@ -93,9 +95,15 @@ final class Parent implements GuestServices {
     }
 
     /** Waits for an application's event to be recorded, so that it precedes all that the application causes afterwards. */
- @Override public void emit(ProtocolEvent event) {
- Frame frame = Frames.of(event);
- if (event instanceof ApplicationEvent || event instanceof AssertionEvent) { request(Kind.ORDERED_EVENT, frame.fields()); } else { write(frame); } }
+    @Override
+    public void emit(ProtocolEvent event) {
+        Frame frame = Frames.of(event);
+        if (event instanceof ApplicationEvent || event instanceof AssertionEvent) {
+            request(Kind.ORDERED_EVENT, frame.fields());
+        } else {
+            write(frame);
+        }
+    }
 
     @Override
     public void abort(Throwable cause) {
@@ -127,7 +135,8 @@ final class Parent implements GuestServices {
     }
 
     /** Only explorations report these assertions, and they are simulated. */
-@Override public void sometimes(boolean condition, String name) {}
+    @Override
+    public void sometimes(boolean condition, String name) {}
 
     @Override
     public void onLoggedException(Consumer<Throwable> listener) {

@@ -33,7 +33,12 @@ final class Child {
     private static final long PROBE = -1;
 
     /** The parts of a run that all children use. */
-    record Surroundings(Installation files, Reaper reaper, LinkProxy proxy, ProcessCluster.Setup setup, ProcessCluster.Publisher publisher) {}
+    record Surroundings(
+            Installation files,
+            Reaper reaper,
+            LinkProxy proxy,
+            ProcessCluster.Setup setup,
+            ProcessCluster.Publisher publisher) {}
 
     private final int node;
     private final Surroundings run;
@@ -167,10 +172,10 @@ final class Child {
         switch (frame.kind()) {
             case EVENT -> add(Frames.event(frame));
             case ORDERED_EVENT -> {
- run.publisher.publish(node, Frames.event(frame.body(Frame.Kind.EVENT)));
- send(Frame.of(Frame.Kind.RECORDED, frame.text(0)));
- }
- case USAGE -> meter.reported(frame.number(0), frame.integer(1), frame.number(2));
+                run.publisher.publish(node, Frames.event(frame.body(Frame.Kind.EVENT)));
+                send(Frame.of(Frame.Kind.RECORDED, frame.text(0)));
+            }
+            case USAGE -> meter.reported(frame.number(0), frame.integer(1), frame.number(2));
             case COLLECTION -> meter.collected(frame.number(0), frame.number(1));
             case HISTOGRAM -> probed(frame);
             case BIND -> binds(frame.integer(0));

@@ -22,7 +22,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,8 @@ public final class ChildProcesses implements ProcessCluster {
      * @param launcher returns how a node is started with some options of the protocol
      * @param decorator wraps the node with an id
      */
-    public ChildProcesses(Setup setup, BiFunction<Integer, Record, Launch> launcher, BiFunction<Integer, Node, Node> decorator) {
+    public ChildProcesses(
+            Setup setup, BiFunction<Integer, Record, Launch> launcher, BiFunction<Integer, Node, Node> decorator) {
         if (!System.getProperty("os.name").equals("Linux")) {
             throw new IllegalArgumentException(
                     "real processes require Linux, where each node can have a loopback address");
@@ -75,7 +75,9 @@ public final class ChildProcesses implements ProcessCluster {
             run = new Child.Surroundings(
                     new Installation(temporary, subnet, setup),
                     reaper,
-                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))), setup, publisher);
+                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))),
+                    setup,
+                    publisher);
         } catch (IOException e) {
             throw new UnsupportedGuestException("cannot prepare the real processes: " + e);
         }
