@@ -3,6 +3,7 @@ package dev.lockstep.kernel;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
@@ -286,7 +287,10 @@ final class Callback implements NodeContext, StorageHost {
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
         if (points != null && !(event instanceof DiagnosticEvent)) {
-            points.reach(TriggerPoint.EMIT, event, node, startNanos);
+            String type = event instanceof ApplicationEvent named
+                    ? named.name()
+                    : event.getClass().getSimpleName();
+            points.reach(TriggerPoint.EMIT, type, event, node, TriggerListener.NO_PEER, startNanos);
         }
     }
 

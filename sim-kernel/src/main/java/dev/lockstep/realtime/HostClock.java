@@ -20,12 +20,18 @@ final class HostClock {
 
     private volatile long originNanos;
     private volatile Instant origin = Instant.now();
+    private volatile boolean isStarted;
     private volatile boolean isSuspended;
     private volatile Instant suspendedSince = Instant.MAX;
 
     void start() {
         originNanos = System.nanoTime();
         origin = Instant.now();
+        isStarted = true;
+    }
+
+    boolean isStarted() {
+        return isStarted;
     }
 
     /** Converts an instant outside any suspension to the time of the run. */

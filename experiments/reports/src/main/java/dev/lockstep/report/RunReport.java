@@ -89,6 +89,7 @@ public final class RunReport {
         report.section(Report.CHECKS)
                 .gap()
                 .notes(RunSummary.overloadNotes(result))
+                .notes(FaultNotes.ofLogEvents(result.measures()))
                 .notes(FaultNotes.of(result.faults()));
         report.checks(CheckSummary.of(result.checks()));
         report.cost(RunSentences.cost(result));

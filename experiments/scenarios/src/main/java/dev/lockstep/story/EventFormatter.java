@@ -6,6 +6,8 @@ import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -59,6 +61,10 @@ final class EventFormatter {
         }
         if (event instanceof LogLine line) {
             return Description.of(Telling.step("logs " + LibraryLog.text(line)));
+        } else if (event instanceof ApplicationEvent) {
+            return Description.of(Telling.turn("emits " + event));
+        } else if (event instanceof AssertionEvent assertion) {
+            return new Description(Weight.DETAIL, assertion.toString(), true);
         }
         Telling narration = narrator.tell(observed.node(), event);
         return narration == null ? new Description(null, generic(event), true) : Description.of(narration);

@@ -2,6 +2,7 @@ package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
 import dev.lockstep.check.ViolationFacts;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.Parts;
@@ -158,6 +159,10 @@ final class ViolationScope {
     }
 
     private void read(ProtocolEvent event, Consumer<Subject> reader) {
+        if (event instanceof ApplicationEvent named) {
+            named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
+            return;
+        }
         Parts.leaves(event, (field, value) -> {
             if (value instanceof Long || value instanceof Integer) {
                 reader.accept(new Subject(kindOf(field), ((Number) value).longValue()));

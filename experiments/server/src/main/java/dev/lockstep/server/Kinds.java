@@ -108,7 +108,8 @@ final class Kinds {
                 kind.first() == 0 && !common.leader().isEmpty() ? common.leader() : own.leader(),
                 Stream.concat(common.forbidden().stream(), own.forbidden().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                merged(common.events(), own.events()));
     }
 
     /** Returns the address of a kind with its placeholders replaced, or null if it has none. */

@@ -15,6 +15,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
@@ -204,7 +205,9 @@ public final class ServerProtocol
         return new ChildProcesses(
                 setup,
                 (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
-                ExitReporter::new);
+                (node, process) -> decorated(
+                        process,
+                        optionsOf((ServerOptions) setup.options().apply(node).get(0), node)));
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
@@ -268,13 +271,19 @@ public final class ServerProtocol
         } catch (InvalidInputException e) {
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
-        return new ExitReporter(launched(program, options, placeholders)
-                .withHosts(cluster.size(), options.nodeKinds().nodeNames())
-                .withPreemption(options.preemption())
-                .withSocketBuffer(options.socketBufferBytes())
-                .withShortTransfers(options.shortTransfers())
-                .withDurableNewFiles(options.durableNewFiles())
-                .node());
+        return decorated(
+                launched(program, options, placeholders)
+                        .withHosts(cluster.size(), options.nodeKinds().nodeNames())
+                        .withPreemption(options.preemption())
+                        .withSocketBuffer(options.socketBufferBytes())
+                        .withShortTransfers(options.shortTransfers())
+                        .withDurableNewFiles(options.durableNewFiles())
+                        .node(),
+                options);
+    }
+
+    private static Node decorated(Node process, ServerOptions options) {
+        return LogEvents.around(new ExitReporter(process), options.log());
     }
 
     private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
@@ -303,6 +312,12 @@ public final class ServerProtocol
         return classPath(options).stream().map(Path::toString).toList();
     }
 
+    @Override
+    public List<String> sometimesAssertions(ServerOptions options) {
+        return List.copyOf(SometimesScanner.namesIn(
+                new Kinds(options).ofEachKind().stream().flatMap(own -> classPath(own).stream())));
+    }
+
     private static List<Path> classPath(ServerOptions options) {
         return ClassPathEntries.resolve(
                 "options.jars", Placeholders.of(options.variables()).expand("jars", options.jars()));
@@ -317,6 +332,22 @@ public final class ServerProtocol
         return leader.isEmpty()
                 ? List.of(forbidden, finalReads)
                 : List.of(forbidden, finalReads, new LeaderLogged(leader, cluster));
+    }
+
+    @Override
+    public List<Measure> measures(ServerOptions options, Cluster cluster) {
+        return hasLogEvents(options) ? List.of(new LogEventCounts(new Kinds(options), cluster)) : List.of();
+    }
+
+    /** A real process does not wait until its log lines have been read. */
+    @Override
+    public boolean ordersEvents(ServerOptions options) {
+        return !hasLogEvents(options);
+    }
+
+    private static boolean hasLogEvents(ServerOptions options) {
+        return new Kinds(options)
+                .ofEachKind().stream().anyMatch(own -> own.log().events() != null);
     }
 
     @Override

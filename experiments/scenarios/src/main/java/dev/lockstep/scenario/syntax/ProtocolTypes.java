@@ -6,6 +6,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.QuorumRpc;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.scenario.Protocols;
@@ -35,6 +36,8 @@ public final class ProtocolTypes {
         }
     };
 
+    private static final String EVENTS = "dev/lockstep/application/Events";
+
     /** Wrapper messages, which have the kind name of the message that they contain. */
     private static final List<String> WRAPPERS = List.of(
             ProtocolCode.name(QuorumRpc.Request.class),
@@ -52,6 +55,10 @@ public final class ProtocolTypes {
             "java/util/Collections$");
 
     private final boolean isComplete;
+
+    /** Whether an application may emit events, whose names are arbitrary. */
+    private final boolean hasApplication;
+
     private final Map<TriggerPoint, SortedSet<String>> declared = new EnumMap<>(TriggerPoint.class);
 
     /** The trigger points at which the protocol computes type names at run time. */
@@ -68,6 +75,8 @@ public final class ProtocolTypes {
         ProtocolCode code = new ProtocolCode(protocol);
         loader = protocol.getClassLoader();
         isComplete = code.isComplete();
+        hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
+                || code.classes().stream().anyMatch(file -> file.name().equals(EVENTS));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
@@ -145,6 +154,7 @@ public final class ProtocolTypes {
         return !isComplete
                 || TypeNames.isUnchecked(type)
                 || declares(point, type)
+                || (point == TriggerPoint.EMIT && hasApplication)
                 || (computed.contains(point) && computedNames.isPossible(type))
                 || (point == TriggerPoint.WRITE && isJdkValue(type));
     }

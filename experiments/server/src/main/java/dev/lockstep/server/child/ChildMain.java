@@ -5,6 +5,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.server.guest.ClientProcess;
 import dev.lockstep.server.guest.ServerProcess;
+import dev.lockstep.threads.GuestEvents;
 import dev.lockstep.threads.ThreadedGuest;
 import dev.lockstep.threads.jdk.Slf4jLoggers;
 import java.io.File;
@@ -54,6 +55,7 @@ public final class ChildMain {
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> PARENT.abort(cause));
         LOG.install();
+        GuestEvents.installInJvm(PARENT);
         startDaemon("lockstep-usage", USAGE);
         Frame program = PROGRAM.join();
         boolean isServer = program.kind() == Frame.Kind.SERVER;
@@ -79,7 +81,7 @@ public final class ChildMain {
             switch (frame.kind()) {
                 case SERVER, CLIENT -> PROGRAM.complete(frame);
                 case PROBE_HEAP -> USAGE.requestProbe();
-                case ROUTE -> PARENT.routed(frame);
+                case ROUTE, RECORDED -> PARENT.replied(frame);
                 case INVOKE -> threads.execute(() -> deliver(Frames.invoke(frame)));
                 case LOAD_ENDED ->
                     threads.execute(

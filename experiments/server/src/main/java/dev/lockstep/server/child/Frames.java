@@ -1,5 +1,8 @@
 package dev.lockstep.server.child;
 
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent.AssertionFailed;
+import dev.lockstep.hosting.AssertionEvent.AssertionHeld;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -64,6 +67,17 @@ public final class Frames {
     static Frame of(ProtocolEvent event) {
         if (event instanceof LogLine line) {
             return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text());
+        } else if (event instanceof ApplicationEvent named) {
+            return Frame.of(Kind.EVENT, "emitted", named.name(), counted(named.fields()));
+        } else if (event instanceof AssertionHeld held) {
+            return Frame.of(Kind.EVENT, "held", held.name());
+        } else if (event instanceof AssertionFailed failed) {
+            return Frame.of(
+                    Kind.EVENT,
+                    "violated",
+                    failed.site(),
+                    failed.assertion().name(),
+                    counted(failed.assertion().fields()));
         } else if (event instanceof ClientEvent.Succeeded done) {
             Outcome outcome = done.outcome();
             return Frame.of(Kind.EVENT, "succeeded", done.operationId(), outcome.applied(), text(outcome.value()));
@@ -116,6 +130,9 @@ public final class Frames {
         return switch (frame.text(0)) {
             case "log" ->
                 new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
+            case "emitted" -> applicationEvent(frame, 1);
+            case "held" -> new AssertionHeld(frame.text(1));
+            case "violated" -> new AssertionFailed(applicationEvent(frame, 2), frame.text(1));
             case "succeeded" ->
                 new ClientEvent.Succeeded(
                         frame.number(1), new Outcome(Boolean.parseBoolean(frame.text(2)), optional(frame.text(3))));
@@ -127,6 +144,11 @@ public final class Frames {
             case "unread" -> new FinalReadEvent.FinalReadFailed(frame.integer(1), frame.text(2));
             default -> throw new IllegalStateException("no event in " + frame);
         };
+    }
+
+    private static ApplicationEvent applicationEvent(Frame frame, int first) {
+        Iterator<String> in = frame.fields().listIterator(first);
+        return new ApplicationEvent(in.next(), map(in));
     }
 
     private static String text(@Nullable Value value) {
