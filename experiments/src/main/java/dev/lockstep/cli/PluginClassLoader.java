@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.check.Invariant;
 import dev.lockstep.control.Controller;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -9,7 +10,7 @@ import dev.lockstep.probe.Probes;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.store.ClassFiles;
+import dev.lockstep.data.ClassFiles;
 import dev.lockstep.threads.RuntimePool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,15 +148,15 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
     /**
      * Validates the loaded protocols before the command starts.
      *
-     * @throws InvalidInputException if the paths provide no protocol, experiment or controller
+     * @throws InvalidInputException if the paths provide no protocol, experiment, controller or invariant
      * @throws LinkageError if a protocol was built for an incompatible version of Java or Lockstep
      */
     void requireProtocol() {
-        if (!providesService(Protocol.class) && !providesService(CatalogEntry.class) && !providesController()) {
+        if (!providesService(Protocol.class) && !providesService(CatalogEntry.class) && !providesNamedClass()) {
             throw invalid(
                     String.join(" " + AddedProtocols.OPTION + " ", typed),
                     "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
-                            + " that names its class; or a class that implements " + Controller.class.getName());
+                            + " that names its class; or a class that implements " + Controller.class.getName() + " or " + Invariant.class.getName());
         }
         for (Protocol<?> protocol : Protocols.all()) {
             for (Method method : protocol.getClass().getMethods()) {
@@ -258,9 +259,12 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
         }
     }
 
-    /** Scenarios name controllers by class, so they need no service file. */
-    private boolean providesController() {
-        return files().stream().anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location));
+    /** Scenarios name controllers and invariants by class, so they need no service file. */
+    private boolean providesNamedClass() {
+        return files().stream().anyMatch(location -> ClassFiles.anyRefersTo(Controller.class, location))
+                || files().stream()
+                        .flatMap(main -> Stream.concat(Stream.of(main), ClassFiles.testClassesNextTo(main).stream()))
+                        .anyMatch(location -> ClassFiles.anyRefersTo(Invariant.class, location));
     }
 
     private boolean providesService(Class<?> service) {

@@ -5,7 +5,7 @@ import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.lockstep.cli.FileVersions.Version;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.store.ClassFiles;
+import dev.lockstep.data.ClassFiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

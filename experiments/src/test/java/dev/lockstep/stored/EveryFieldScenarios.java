@@ -1,5 +1,7 @@
 package dev.lockstep.stored;
 
+import dev.lockstep.check.Invariant;
+import dev.lockstep.node.ProtocolEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.control.Controller;
@@ -56,6 +58,17 @@ public final class EveryFieldScenarios {
     }
 
     /** Writes the files that the scenarios name to a directory. */
+    /** A custom invariant with settings. */
+    public record IdleInvariant(int limit) implements Invariant {
+        @Override
+        public String name() {
+            return "idle";
+        }
+
+        @Override
+        public void observe(long timeNanos, int node, ProtocolEvent event) {}
+    }
+
     public EveryFieldScenarios(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
         Files.writeString(directory.resolve("trace.csv"), "at_s,kind\n1,put\n1,get\n3,get\n");

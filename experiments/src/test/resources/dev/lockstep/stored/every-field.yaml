@@ -24,6 +24,12 @@ memory:
   memory: {limit: 1MiB, restartAfter: 100ms}
   overrides: [{nodes: [1], memory: {limit: 16KiB}}]
   checks: {leaks: true}
+application-checks:
+  protocol: raft
+  checks:
+    custom: [{type: dev.lockstep.stored.EveryFieldScenarios$IdleInvariant, settings: {limit: 1}}]
+    mutualExclusion: {acquired: locked, released: unlocked, fencing: true, used: written}
+    delivery: {sent: published, received: consumed, within: 2s}
 disk-faults:
   protocol: raft
   preload: {records: 10}

@@ -15,6 +15,15 @@ public interface Invariant extends Observer {
     String name();
 
     /**
+     * Returns the names of the application's events that an invariant in {@code checks.custom} needs. It is undecided
+     * unless each of them occurs, and still receives all others. By default it needs any one event whose name or type
+     * appears in its class or settings, unless it counts for itself in {@link #examined}.
+     */
+    default List<String> requiredEvents() {
+        return List.of();
+    }
+
+    /**
      * Called at the end of the run, to check properties of the final state.
      *
      * @param endNanos the true time at which the run ended; this is the time limit even if the event queue emptied

@@ -115,7 +115,6 @@ public record Cluster(
     }
 
     /** Returns the name of a node in messages to the user, such as {@code node 0}, {@code worker-1} or {@code client 3}. */
-    @Internal
     public String nameOf(int node) {
         return kindOf(node)
                 .map(kind -> kind.nameOf(node % kinds.nodes())

@@ -69,6 +69,11 @@ public interface ExternalSystem<O extends Record> {
         return List.of();
     }
 
+    /** Returns whether the application events of real processes are observed in an order that respects causality. */
+    default boolean ordersEvents(O options) {
+        return true;
+    }
+
     /** What the nodes have been exposed to. */
     enum Faults {
         /** There was no fault, and the network loses no messages. */

@@ -1,5 +1,7 @@
 package dev.lockstep.control;
 
+import dev.lockstep.data.UserClasses;
+import java.util.List;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonSerializable;
@@ -77,7 +79,7 @@ public final class ControllerSource extends JsonSerializable.Base {
         }
         Class<? extends Controller> type = load();
         if (type.isRecord()) {
-            bind(type, settings);
+            UserClasses.bind(type, settings);
         } else if (settings != null) {
             throw new IllegalArgumentException("settings must be omitted, because " + name + " is not a record");
         } else if (!isInstantiable(type)) {
@@ -93,7 +95,7 @@ public final class ControllerSource extends JsonSerializable.Base {
         Class<? extends Controller> type = load();
         try {
             return type.isRecord()
-                    ? bind(type, settings)
+                    ? UserClasses.bind(type, settings)
                     : type.getConstructor().newInstance();
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e.getCause());
@@ -107,33 +109,13 @@ public final class ControllerSource extends JsonSerializable.Base {
             throw new IllegalArgumentException("type=" + name + " must be the name of a class: a controller that was"
                     + " passed to the Java API runs only in the program that passed it");
         }
-        ClassLoader loader = Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
-        try {
-            Class<?> type = Class.forName(name, false, loader);
-            if (!Controller.class.isAssignableFrom(type)) {
-                throw new IllegalArgumentException("type=" + name + " must implement " + Controller.class.getName());
-            }
-            return type.asSubclass(Controller.class);
-        } catch (ClassNotFoundException | NoClassDefFoundError e) {
-            throw new IllegalArgumentException(
-                    "type=" + name + " must be a class on the class path; add its jar or directory with --with", e);
-        }
+        return UserClasses.load(name, Controller.class, UserClasses.contextLoader(), List.of());
     }
 
     private static boolean isInstantiable(Class<?> type) {
         return Modifier.isPublic(type.getModifiers())
                 && !Modifier.isAbstract(type.getModifiers())
                 && Arrays.stream(type.getConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
-    }
-
-    private static Controller bind(Class<? extends Controller> type, @Nullable ObjectNode settings) {
-        try {
-            return LockstepMapper.json()
-                    .bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
-        } catch (InvalidInputException e) {
-            throw new IllegalArgumentException("settings." + e.getMessage(), e);
-        }
     }
 
     @Override

@@ -1,5 +1,10 @@
 package dev.lockstep.scenario;
 
+import java.util.List;
+import java.util.ArrayList;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.data.LockstepMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
@@ -38,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *     it. Requires {@link NodeFailures#CRASH}
  * @param liveness the check that each client makes progress while a minority may stay faulty; null disables it
  * @param leaks true if the run fails when a field of a node grows without bound under steady load, or null
+ * @param custom the user's own invariants, or null
+ * @param mutualExclusion the check that a lock of the application has at most one holder, or null
+ * @param delivery the check that the application loses no message, or null
  * @param unset internal: the fields that are {@code auto}
  */
 public record Checks(
@@ -51,7 +59,7 @@ public record Checks(
         @Nullable Duration restartFailedAfter,
         @Nullable Liveness liveness,
         @Nullable Boolean leaks,
-        @Internal UnsetFields unset) {
+        @Nullable List<CustomInvariant> custom, @Nullable MutualExclusion mutualExclusion, @Nullable Delivery delivery, @Internal UnsetFields unset) {
 
     private static final String WATCHDOG = "watchdog";
     private static final String LINEARIZABILITY = "linearizability";
@@ -76,8 +84,7 @@ public record Checks(
                 nodeFailures,
                 restartFailedAfter,
                 null,
-                null,
-                UnsetFields.NONE);
+                null, null, null, null, UnsetFields.NONE);
     }
 
     /** Creates checks without {@link #synchronousHop} and {@link #liveness}, and with the default policies. */
@@ -111,6 +118,7 @@ public record Checks(
         undecided = undecided == UndecidedChecks.REPORT ? null : undecided;
         nodeFailures = nodeFailures == NodeFailures.VIOLATION ? null : nodeFailures;
         leaks = Boolean.TRUE.equals(leaks) ? true : null;
+        custom = custom == null || custom.isEmpty() ? null : List.copyOf(custom);
         if (watchdog != null) {
             Quantities.requirePositive("watchdog", watchdog);
         }
@@ -135,7 +143,7 @@ public record Checks(
      */
     public static Checks defaults() {
         UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
-        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, unset);
+        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, unset);
     }
 
     /** Returns a configuration with every check disabled. */
@@ -232,6 +240,52 @@ public record Checks(
         return leaks != null;
     }
 
+    /** Returns a copy that also checks an invariant of the user's. See {@link CustomInvariant}. */
+    public Checks withInvariant(Class<? extends Invariant> type) {
+        return with(new CustomInvariant(type.getName(), null));
+    }
+
+    /** Returns a copy that also checks an invariant of the user's, whose constructor takes this record. */
+    public Checks withInvariant(Class<? extends Invariant> type, Record settings) {
+        return with(new CustomInvariant(type.getName(), (ObjectNode) LockstepMapper.json().toTree(settings)));
+    }
+
+    private Checks with(CustomInvariant added) {
+        List<CustomInvariant> all = new ArrayList<>(custom == null ? List.of() : custom);
+        all.add(added);
+        return RecordCopy.with(this, "custom", all);
+    }
+
+    /** Returns a copy with this check of mutual exclusion, or without one if it is null. */
+    public Checks withMutualExclusion(@Nullable MutualExclusion other) {
+        return RecordCopy.with(this, "mutualExclusion", other);
+    }
+
+    /** Returns a copy with this check of delivery, or without one if it is null. */
+    public Checks withDelivery(@Nullable Delivery other) {
+        return RecordCopy.with(this, "delivery", other);
+    }
+
+    /** Returns whether {@link #custom}, {@link #mutualExclusion} or {@link #delivery} is set. */
+    @Internal
+    public boolean checksApplication() {
+        return custom != null || mutualExclusion != null || delivery != null;
+    }
+
+    /** Returns a copy that takes those three fields from other checks. */
+    @Internal
+    public Checks withApplicationChecksOf(Checks other) {
+        return RecordCopy.with(this, "custom", other.custom)
+                .withMutualExclusion(other.mutualExclusion)
+                .withDelivery(other.delivery);
+    }
+
+    static void requireOtherEvent(String field, String event, String otherField, String other) {
+        if (event.equals(other)) {
+            throw new IllegalArgumentException(field + "=" + event + " must name another event than " + otherField);
+        }
+    }
+
     /** Returns a copy that treats undecided checks as specified. */
     public Checks withUndecided(UndecidedChecks policy) {
         return RecordCopy.with(this, "undecided", policy);
@@ -254,7 +308,6 @@ public record Checks(
                 policy,
                 restartAfter,
                 liveness,
-                leaks,
-                unset);
+                leaks, custom, mutualExclusion, delivery, unset);
     }
 }

@@ -172,6 +172,20 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : Duration.ZERO;
     }
 
+    /** Returns the {@link ExternalSystem#classPathOf class path}. Other protocols have none. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    List<String> classPath() {
+        return ungrouped() instanceof ExternalSystem<?> system
+                ? ((ExternalSystem<O>) system).classPathOf(options)
+                : List.of();
+    }
+
+    /** Returns whether real processes {@linkplain ExternalSystem#ordersEvents report events in causal order}. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    public boolean ordersEvents() {
+        return !(ungrouped() instanceof ExternalSystem<?> system) || ((ExternalSystem<O>) system).ordersEvents(options);
+    }
+
     /** Returns the kinds of node in one group. */
     public NodeKinds kinds() {
         return NodeKinds.of(options);

@@ -1,5 +1,8 @@
 package dev.lockstep.scenario;
 
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableMap;
@@ -62,6 +65,20 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         common.kinds().all().forEach(kind -> all.add(common.ofReplica(kind.first())));
         ofOverridden(scenario).values().forEach(replica -> all.addAll(replica.deployments.values()));
         return all;
+    }
+
+    /** Returns the jars and class directories of all kinds and versions of a server. Other protocols have none. */
+    public static List<Path> classPath(Scenario scenario) {
+        if (!scenario.deployment().capabilities().isDefinedByOptions()) {
+            return List.of();
+        }
+        Map<Record, Deployment<?>> byOptions = new LinkedHashMap<>();
+        allDeployments(scenario).forEach(deployment -> byOptions.putIfAbsent(deployment.options(), deployment));
+        return byOptions.values().stream()
+                .flatMap(deployment -> deployment.classPath().stream())
+                .map(Path::of)
+                .distinct()
+                .toList();
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.lockstep.store;
 
+import dev.lockstep.data.ConstantPool;
+import dev.lockstep.scenario.InvariantClasses;
+import dev.lockstep.data.ClassFiles;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import dev.lockstep.data.InvalidInputException;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the code under test by the names and checksums of its class files, so that locations and timestamps do not
  * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
- * or not. Lockstep's own classes are identified by its version.
+ * or not. A user's invariant has one hash. Lockstep's own classes are identified by its version.
  */
 @Internal
 public final class ClassHashes {
@@ -65,8 +68,9 @@ public final class ClassHashes {
             for (Scenario scenario : scenarios) {
                 Protocol<?> protocol = Protocols.named(scenario.protocol());
                 hashes.putAll(OF_PLUGIN.get(protocol.getClass()));
-                if (protocol instanceof ExternalSystem<?> system) {
-                    locations.addAll(classPath(system, scenario));
+                locations.addAll(ReplicaSettings.classPath(scenario));
+                for (Class<?> invariant : InvariantClasses.of(scenario).types()) {
+                    hashes.put(invariant.getName(), hash(OF_PLUGIN.get(invariant).toString()));
                 }
             }
             for (Path location : ClassFiles.withManifestClassPath(List.copyOf(locations))) {
@@ -89,17 +93,6 @@ public final class ClassHashes {
                 .filter(name -> !Objects.equals(stored.get(name), now.get(name)))
                 .map(name ->
                         name + (!now.containsKey(name) ? " removed" : stored.containsKey(name) ? " changed" : " added"))
-                .toList();
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <O extends Record> List<Path> classPath(ExternalSystem<O> system, Scenario scenario) {
-        Set<Record> options = new LinkedHashSet<>();
-        ReplicaSettings.allDeployments(scenario).forEach(deployment -> options.add(deployment.options()));
-        return options.stream()
-                .flatMap(one -> system.classPathOf((O) one).stream())
-                .map(Path::of)
-                .distinct()
                 .toList();
     }
 
@@ -164,30 +157,10 @@ public final class ClassHashes {
                 : String.join(".", parts.subList(0, Math.min(PACKAGE_DEPTH, parts.size() - 1)));
     }
 
-    /** Returns the classes of a constant pool (JVMS §4.4), and its qualified names, which reflection may load. */
+    /** Returns the classes of a constant pool, and its qualified names, which reflection may load. */
     private static List<String> references(byte[] classFile) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile));
-        in.skipNBytes(8);
-        int count = in.readUnsignedShort();
-        Map<Integer, String> strings = new TreeMap<>();
-        Set<Integer> classes = new HashSet<>();
-        for (int i = 1; i < count; i++) {
-            switch (in.readUnsignedByte()) {
-                case 1 -> strings.put(i, in.readUTF());
-                case 7 -> classes.add(in.readUnsignedShort());
-                case 8, 16, 19, 20 -> in.skipNBytes(2);
-                case 15 -> in.skipNBytes(3);
-                case 5, 6 -> {
-                    in.skipNBytes(8);
-                    i++;
-                }
-                default -> in.skipNBytes(4);
-            }
-        }
-        return strings.entrySet().stream()
-                .filter(entry ->
-                        classes.contains(entry.getKey()) || entry.getValue().contains("."))
-                .map(Map.Entry::getValue)
+        ConstantPool pool = ConstantPool.read(new ByteArrayInputStream(classFile));
+        return Stream.concat(pool.classes().stream(), pool.texts().stream().filter(text -> text.contains(".")))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.StreamedLinearizability;
@@ -23,6 +24,9 @@ public interface CheckedRun {
     RunPlan plan();
 
     HealingTimes healing();
+
+    /** Returns the planned faults, and those that triggers have injected so far. */
+    FaultPlan allFaults();
 
     ModeledNetwork network();
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.scenario.Delivery;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -236,7 +237,8 @@ public final class FaultModel {
 
     private Optional<Duration> deadline() {
         Liveness liveness = scenario.checks().liveness();
-        return Stream.of(scenario.checks().recovery(), watchdog(), liveness == null ? null : liveness.within())
+        Delivery delivery = scenario.checks().delivery();
+        return Stream.of(scenario.checks().recovery(), watchdog(), liveness == null ? null : liveness.within(), delivery == null ? null : delivery.within())
                 .filter(Objects::nonNull)
                 .min(Duration::compareTo);
     }

@@ -107,6 +107,17 @@ public final class HealingTimes {
 
     /** Returns when some of the faults have healed, as {@link #healed()} does for all. */
     public Optional<Duration> healed(FaultPlan faults) {
+        return healed(faults, scenario.deployment().needsNoQuorum());
+    }
+
+    /** Returns when the faults that a run has injected have healed and every node is back. A trigger may stay armed. */
+    Optional<Duration> healedCompletely(FaultPlan injected) {
+        return healed(
+                new FaultPlan(injected.faults().stream().filter(fault -> !FaultType.of(fault).injectsFaults()).toList()),
+                false);
+    }
+
+    private Optional<Duration> healed(FaultPlan faults, boolean mayStayDown) {
         if (isStepped) {
             return Optional.empty();
         }
@@ -119,8 +130,7 @@ public final class HealingTimes {
                         faults,
                         scenario.cluster(),
                         deployment.survivedByzantine(),
-                        deployment.recoversByReboot(),
-                        deployment.needsNoQuorum())
+                        deployment.recoversByReboot(), mayStayDown)
                 .map(healed -> Comparators.max(healed, settled));
     }
 }

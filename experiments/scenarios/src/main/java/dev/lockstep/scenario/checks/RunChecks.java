@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
@@ -71,14 +73,16 @@ public final class RunChecks {
      * Creates the checks.
      *
      * @param isResumed whether nodes start from files that an earlier run wrote
+     * @param hasProcesses whether nodes are real processes
      */
-    public RunChecks(CheckedRun run, boolean isResumed) {
+    public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
         this.settings = run.scenario().checks();
         this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
         this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
+        addOfApplication(!hasProcesses || deployment.ordersEvents());
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
@@ -257,8 +261,15 @@ public final class RunChecks {
                 new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL").rule("undecided")));
     }
 
-    /** Returns the ledger of a run that a violation ended. */
+    /**
+     * Returns the ledger of a run that a violation ended.
+     *
+     * @throws InvalidInputException if a check has rejected an event as malformed
+     */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
+        if (violation.invariant().equals(FailedCode.OBSERVER) && violation.getCause() instanceof InvalidInputException malformed) {
+            throw malformed;
+        }
         return CheckLedger.cutShort(all, activity, violation);
     }
 
@@ -294,6 +305,11 @@ public final class RunChecks {
         } else {
             skip(LinearizableClients.NAME, whyNoLinearizability());
         }
+    }
+
+    private void addOfApplication(boolean isOrdered) {
+        ApplicationChecks.of(run.scenario(), () -> run.healing().healedCompletely(run.allFaults()), isOrdered)
+                .forEach(check -> add(check, null));
     }
 
     private Invariant linearizability() {

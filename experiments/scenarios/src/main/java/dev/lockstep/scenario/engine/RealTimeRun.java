@@ -101,7 +101,7 @@ public final class RealTimeRun {
                     "memory must not be set on real threads, whose nodes share one heap; 'run' applies the limit");
         }
         this.suspects = new HeapSuspects(Protocols.named(scenario.protocol()));
-        this.checks = new RunChecks(components, disks != null && !disks.areFresh());
+        this.checks = new RunChecks(components, disks != null && !disks.areFresh(), processes != null);
         this.machinery = machinery;
         this.warmUp = warmUp;
         this.counter = new OperationCounter(instruments.isSampled());

@@ -425,6 +425,11 @@ final class RunComponents implements CheckedRun {
         interceptors.setGracefulReplicas(cluster.replicas());
     }
 
+    @Override
+    public FaultPlan allFaults() {
+        return injector().allFaults();
+    }
+
     FaultInjector injector() {
         return Objects.requireNonNull(injector);
     }

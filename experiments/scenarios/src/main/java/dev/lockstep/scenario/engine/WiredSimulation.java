@@ -52,7 +52,7 @@ record WiredSimulation(
             List<Observer> observers,
             UnaryOperator<Node> decorator,
             BiFunction<Integer, NodeFactory, NodeFactory> innermost) {
-        RunChecks checks = new RunChecks(components, false);
+        RunChecks checks = new RunChecks(components, false, false);
         if (!components.isStepped()) {
             checks.addAccuracyIfIdle();
         }

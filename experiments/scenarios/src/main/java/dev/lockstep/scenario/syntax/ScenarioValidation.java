@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.CommonRoles;
@@ -61,6 +62,7 @@ public final class ScenarioValidation {
         checkAdministration(scenario, deployment);
         checkRandomAdministration(scenario);
         ControllerValidation.check(scenario, deployment);
+        InvariantClasses.of(scenario);
     }
 
     private static void checkHealthIsKnown(Scenario scenario, Deployment<?> deployment) {

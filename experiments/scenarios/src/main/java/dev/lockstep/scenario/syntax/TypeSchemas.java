@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.data.Abbreviated;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -117,6 +118,10 @@ final class TypeSchemas {
             return ofFamily(type);
         } else if (type.isAnnotationPresent(Shorthand.class)) {
             return ofComponent(RecordClass.of(type).components().get(0));
+        } else if (type.isAnnotationPresent(Abbreviated.class)) {
+            ObjectNode either = JsonTrees.emptyObject();
+            either.putArray("anyOf").add(ofRecord(type, defaultsOf(type))).add(typed("string"));
+            return either;
         } else if (type.isRecord()) {
             return orPreset(type, ofRecord(type, defaultsOf(type)));
         }

@@ -77,13 +77,18 @@ public final class EarlyEnd implements Observer {
         boolean endsWithProbe = deployment.isLinearizable()
                 && scenario.checks().liveness() == null
                 && scenario.workload() instanceof Phases;
-        return !scenario.checks().checksLeaks()
+        return !needsWholeRun(scenario)
                 && ((endsWithProbe && deployment.capabilities().mayEndEarly()) || maySkipDeadlines(scenario, seed));
+    }
+
+    /** Settled replicas and clients say nothing about memory, or about what an application does next. */
+    private static boolean needsWholeRun(Scenario scenario) {
+        return scenario.checks().checksLeaks() || scenario.checks().checksApplication();
     }
 
     static boolean maySkipDeadlines(Scenario scenario, long seed) {
         return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
-                && !scenario.checks().checksLeaks()
+                && !needsWholeRun(scenario)
                 && scenario.deployment().capabilities().mayEndEarly()
                 && Deployment.of(
                                 scenario.protocol(),

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import com.google.common.collect.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
@@ -146,6 +147,13 @@ final class ExploredChecks {
      * @param hop the bound on the duration of a hop after that time; empty if the network keeps losing messages
      */
     Plan plan(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
+        Plan plan = planOfProtocol(deployment, model, healed, hop);
+        return new Plan(
+                plan.checks().withApplicationChecksOf(requested),
+                Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(requested, deployment)));
+    }
+
+    private Plan planOfProtocol(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
         if (checksOnlyProgress) {
             return new Plan(RecordCopy.with(asWritten(), "liveness", null), recoveryBound(deployment, model, healed));
         }
@@ -263,7 +271,7 @@ final class ExploredChecks {
                 requested.nodeFailures(),
                 requested.restartFailedAfter());
         // a stall may begin some time after the healing
-        return new Plan(safety.withLiveness(liveness), within.plus(within.dividedBy(4)));
+        return new Plan(safety.withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
     }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */

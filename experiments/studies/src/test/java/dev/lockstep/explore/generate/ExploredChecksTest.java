@@ -1,5 +1,7 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.scenario.Checks;
+import java.util.stream.Stream;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +69,23 @@ class ExploredChecksTest {
         assertThat(Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 3)))
                 .extracting(scenario -> scenario.checks().linearizability())
                 .containsOnly(checked);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mutualExclusion: {} | 1s 0 acquired; 2s 1 acquired | true | mutual-exclusion
+            delivery: {within: 3m} | 1s 0 sent id=a; 1s 0 sent id=b; 2s 1 received id=a | true | delivery
+            delivery: {} | 1s 0 sent id=a; 2s 1 received id=a; 3s 0 sent id=b; 4s 1 received id=b | true |
+            """)
+    void generatedRunsDecideTheChecksOfAnApplication(String checks, String script, boolean catchesUp, String failed) {
+        String yaml = "{protocol: scripted-application, nodes: 3, clients: 0, checks: {" + checks + "}, options: {script: '"
+                + script + "', catchesUp: " + catchesUp + "}}";
+        HuntPlan plan = Explorations.plan(yaml, StrategyName.SWARM, 4);
+        Checks requested = plan.scenario().checks();
+        assertThat(Explorations.generate(plan))
+                .extracting(Scenario::checks)
+                .allMatch(generated -> generated.equals(generated.withApplicationChecksOf(requested)));
+        assertThat(Explorations.failedChecks(plan)).containsExactlyElementsOf(Stream.ofNullable(failed).toList());
     }
 
     @Test

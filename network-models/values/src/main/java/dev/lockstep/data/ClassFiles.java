@@ -1,6 +1,7 @@
-package dev.lockstep.store;
+package dev.lockstep.data;
 
-import com.google.common.base.Splitter;
+import java.util.Arrays;
+import java.util.Optional;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.net.URI;
@@ -75,6 +76,14 @@ public final class ClassFiles {
         }
     }
 
+    /** Returns the test classes of the Maven or Gradle project whose main classes are in this directory. */
+    public static Optional<Path> testClassesNextTo(Path classes) {
+        return Optional.of(classes)
+                .filter(main -> main.endsWith("target/classes") || main.endsWith("classes/java/main"))
+                .map(main -> main.resolveSibling(main.endsWith("main") ? "test" : "test-classes"))
+                .filter(TextFiles::exists);
+    }
+
     private static boolean isIdentifier(String name) {
         return name.codePoints().allMatch(Character::isJavaIdentifierPart);
     }
@@ -103,9 +112,7 @@ public final class ClassFiles {
             URI base = location.toAbsolutePath().normalize().toUri();
             return entries == null
                     ? List.of()
-                    : Splitter.on(' ')
-                            .omitEmptyStrings()
-                            .splitToStream(entries)
+                    : Arrays.stream(entries.split(" ", -1)).filter(entry -> !entry.isEmpty())
                             .map(entry -> Path.of(base.resolve(entry)))
                             .toList();
         } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {

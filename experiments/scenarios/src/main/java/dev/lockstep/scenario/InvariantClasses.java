@@ -1,0 +1,155 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.cache.CacheBuilder;
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.data.ClassFiles;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.UserClasses;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
+import java.io.File;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The classes of a scenario's {@link Checks#custom}. They are sought on the class path, then in the jars of a server, and
+ * then in the test classes of the projects among those.
+ */
+@Internal
+public final class InvariantClasses {
+
+    private static final Map<Search, ClassLoader> LOADERS =
+            CacheBuilder.newBuilder().softValues().maximumSize(4).<Search, ClassLoader>build().asMap();
+
+    private final List<CustomInvariant> entries;
+    private final List<Class<? extends Invariant>> types = new ArrayList<>();
+
+    /** Identifies a loader. The time of the last change makes a recompiled class load again. */
+    private record Search(ClassLoader parent, List<Path> locations, long modifiedMillis) {}
+
+    private InvariantClasses(Scenario scenario) {
+        entries = Objects.requireNonNullElse(scenario.checks().custom(), List.of());
+        IntStream.range(0, entries.size())
+                .forEach(index -> types.add(inEntry(index, () -> load(entries.get(index).type(), scenario))));
+    }
+
+    /**
+     * Loads the classes. The context class loader comes first, so that an invariant and an instrumented protocol agree
+     * on the types of events.
+     *
+     * @throws InvalidInputException if a class is missing or no invariant
+     */
+    public static InvariantClasses of(Scenario scenario) {
+        return new InvariantClasses(scenario);
+    }
+
+    /** Returns the class of each entry. */
+    public List<Class<? extends Invariant>> types() {
+        return List.copyOf(types);
+    }
+
+    /**
+     * Creates the invariant of an entry for one group.
+     *
+     * @throws InvalidInputException if its constructor or its settings are unsuitable
+     */
+    public Invariant create(int index, Cluster group) {
+        return inEntry(index, () -> create(types.get(index), entries.get(index).settings(), group));
+    }
+
+    private static <T> T inEntry(int index, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("checks.custom[" + index + "]." + e.getMessage(), e);
+        }
+    }
+
+    private static Invariant create(Class<? extends Invariant> type, @Nullable ObjectNode settings, Cluster group) {
+        Optional<Constructor<?>> usable = Arrays.stream(type.getDeclaredConstructors())
+                .filter(candidate -> !candidate.isSynthetic() && !Modifier.isAbstract(type.getModifiers()))
+                .filter(candidate -> Arrays.stream(candidate.getParameterTypes()).allMatch(Class::isRecord))
+                .max(Comparator.<Constructor<?>, Boolean>comparing(one -> takesSettings(one) == (settings != null))
+                        .thenComparing(Constructor::getParameterCount)
+                        .thenComparing(Constructor::toString));
+        if (usable.isEmpty() && type.isRecord()) {
+            return UserClasses.bind(type, settings);
+        }
+        Constructor<?> constructor = usable.orElseThrow(() -> new IllegalArgumentException("type=" + type.getName()
+                + " must be a concrete top-level or static class with a constructor that takes nothing, a Cluster,"
+                + " a record of settings, or both"));
+        if (settings != null && !takesSettings(constructor)) {
+            throw new IllegalArgumentException(
+                    "settings must be omitted, because no constructor of " + type.getName() + " takes a record");
+        }
+        Object[] arguments = Arrays.stream(constructor.getParameterTypes())
+                .map(parameter -> parameter == Cluster.class ? group : UserClasses.bind(parameter, settings))
+                .toArray();
+        try {
+            constructor.setAccessible(true);
+            return type.cast(constructor.newInstance(arguments));
+        } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+            throw new IllegalArgumentException(
+                    "type=" + type.getName() + " cannot be created: it threw "
+                            + FailedCode.describe(Objects.requireNonNullElse(e.getCause(), e)),
+                    e);
+        }
+    }
+
+    private static boolean takesSettings(Constructor<?> constructor) {
+        return Arrays.stream(constructor.getParameterTypes()).anyMatch(parameter -> parameter != Cluster.class);
+    }
+
+    private static Class<? extends Invariant> load(String name, Scenario scenario) {
+        ClassLoader context = UserClasses.contextLoader();
+        if (context.getResource(name.replace('.', '/') + ".class") != null) {
+            return UserClasses.load(name, Invariant.class, context, List.of());
+        }
+        List<Path> locations = new ArrayList<>(ReplicaSettings.classPath(scenario));
+        for (ClassLoader loader = context; loader != null; loader = loader.getParent()) {
+            if (loader instanceof URLClassLoader added) {
+                Arrays.stream(added.getURLs()).forEach(url -> locations.add(Path.of(URI.create(url.toString()))));
+            }
+        }
+        List.copyOf(locations).forEach(main -> ClassFiles.testClassesNextTo(main).ifPresent(locations::add));
+        long modifiedMillis = locations.stream()
+                .flatMap(root -> Files.isDirectory(root) ? ClassFiles.below(root).stream() : Stream.of(root))
+                .mapToLong(file -> file.toFile().lastModified())
+                .sum();
+        ClassLoader loader = LOADERS.computeIfAbsent(
+                new Search(context, List.copyOf(locations), modifiedMillis),
+                search -> new URLClassLoader(
+                        locations.stream().map(InvariantClasses::url).toArray(URL[]::new), context));
+        Arrays.stream(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
+                .filter(entry -> !entry.isEmpty())
+                .forEach(entry -> locations.add(Path.of(entry)));
+        return UserClasses.load(name, Invariant.class, loader, locations);
+    }
+
+    private static URL url(Path location) {
+        try {
+            return location.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalStateException("no address for " + location, e);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.lockstep.scenario.checks;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.node.ProtocolEvent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one of the {@link ApplicationChecks} in a group. It is undecided unless the events that it needs have occurred. */
+final class ApplicationCheck implements Invariant {
+
+    private static final int MAX_LISTED = 20;
+
+    private final Invariant check;
+    private final @Nullable ObjectNode settings;
+    private final boolean isRunnable;
+    private final String name;
+    private final List<Class<? extends ProtocolEvent>> interests;
+    private final Map<String, Long> countsByName = new TreeMap<>();
+    private final Map<Class<?>, Long> countsByType = new LinkedHashMap<>();
+
+    /**
+     * Wraps an invariant.
+     *
+     * @param isRunnable false if it needs an order that the events do not have
+     */
+    ApplicationCheck(Invariant check, @Nullable ObjectNode settings, boolean isRunnable) {
+        this.check = check;
+        this.settings = settings;
+        this.isRunnable = isRunnable;
+        try {
+            this.name = Objects.requireNonNull(check.name(), "name() returned null");
+            this.interests = List.copyOf(check.interests());
+        } catch (RuntimeException e) {
+            throw new InvalidInputException(
+                    "the invariant " + check.getClass().getName() + " threw " + FailedCode.describe(e), e);
+        }
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return Stream.concat(interests.stream(), Stream.of(ApplicationEvent.class)).toList();
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof ApplicationEvent named) {
+            countsByName.merge(named.name(), 1L, Long::sum);
+        } else {
+            countsByType.merge(event.getClass(), 1L, Long::sum);
+        }
+        if (interests.stream().anyMatch(type -> type.isInstance(event))) {
+            run(() -> check.observe(timeNanos, node, event));
+        }
+    }
+
+    @Override
+    public void finish(long endNanos) {
+        run(() -> check.finish(endNanos));
+    }
+
+    private void run(Runnable step) {
+        try {
+            if (isRunnable) {
+                step.run();
+            }
+        } catch (InvariantViolation violation) {
+            throw violation;
+        } catch (RuntimeException | AssertionError e) {
+            InvariantViolation failure = FailedCode.ofObserver(this, e);
+            throw failure.withDetail(failure.detail() + "; this is an error in the invariant, not in the system"
+                    + (e instanceof AssertionError ? ". To report a violation, throw violation(detail)" : ""));
+        }
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        Examined examined = examined();
+        List<Undecided> own = isRunnable && missingEvent().isEmpty() ? check.undecided() : List.of();
+        return examined.count() == 0 && own.isEmpty()
+                ? List.of(new Undecided(name, "the whole run", 0, examined.reason()))
+                : own;
+    }
+
+    @Override
+    public Examined examined() {
+        if (!isRunnable) {
+            return Examined.nothing(ApplicationChecks.UNORDERED);
+        }
+        return missingEvent()
+                .map(event -> Examined.nothing("there was no event " + event + occurred()
+                        + Suggestions.didYouMean(event, List.copyOf(countsByName.keySet()))))
+                .or(() -> Optional.ofNullable(check.examined()))
+                .orElseGet(this::relevantEvents);
+    }
+
+    private Optional<String> missingEvent() {
+        return check.requiredEvents().stream().filter(event -> !countsByName.containsKey(event)).findFirst();
+    }
+
+    private Examined relevantEvents() {
+        MentionedEvents mentioned = MentionedEvents.in(check.getClass(), settings);
+        long count = sum(countsByName, event -> mentioned.names().contains(event) || check.requiredEvents().contains(event))
+                + sum(countsByType, mentioned::includes);
+        if (count > 0) {
+            return Examined.of(count, "events");
+        }
+        List<String> literals = mentioned.names().stream().sorted().toList();
+        String advice = countsByName.keySet().stream()
+                .flatMap(event -> Suggestions.closest(event, literals).map(typo -> "it names " + typo + "; did you mean " + event + "?").stream())
+                .findFirst()
+                .orElse("if it needs no other, implement requiredEvents() or examined()");
+        return Examined.nothing("there was no event that its class names" + occurred() + "; " + advice);
+    }
+
+    private static <K> long sum(Map<K, Long> counts, Predicate<K> isIncluded) {
+        return counts.entrySet().stream()
+                .filter(count -> isIncluded.test(count.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    private String occurred() {
+        return countsByName.isEmpty()
+                ? " (the application emitted no events)"
+                : countsByName.keySet().stream()
+                        .limit(MAX_LISTED)
+                        .collect(Collectors.joining(
+                                ", ", " (the application emitted: ", countsByName.size() > MAX_LISTED ? ", ...)" : ")"));
+    }
+}

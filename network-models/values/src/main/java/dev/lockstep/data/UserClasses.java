@@ -1,0 +1,72 @@
+package dev.lockstep.data;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.node.Internal;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Loads and instantiates the classes that a scenario names in a field {@code type}, next to their {@code settings}. */
+@Internal
+public final class UserClasses {
+
+    private UserClasses() {}
+
+    /** Returns the loader of the class path and of the paths that were added to it. */
+    public static ClassLoader contextLoader() {
+        return Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
+    }
+
+    /**
+     * Loads a class without running any of its code.
+     *
+     * @param searched the jars and directories of the loader, from which a similar name is suggested
+     * @throws IllegalArgumentException if the class is missing, or does not implement the contract
+     */
+    public static <T> Class<? extends T> load(String name, Class<T> contract, ClassLoader loader, List<Path> searched) {
+        try {
+            Class<?> type = Class.forName(name, false, loader);
+            if (!contract.isAssignableFrom(type)) {
+                throw new IllegalArgumentException("type=" + name + " must implement " + contract.getName());
+            }
+            return type.asSubclass(contract);
+        } catch (ClassNotFoundException | NoClassDefFoundError e) {
+            throw new IllegalArgumentException(
+                    "type=" + name + " must be a class on the class path; add its jar or directory with --with"
+                            + suggestion(name, searched),
+                    e);
+        }
+    }
+
+    /** Compares simple names, because a shared package makes all names similar, and the package may be the mistake. */
+    private static String suggestion(String name, List<Path> searched) {
+        List<String> known = searched.stream()
+                .filter(Files::isDirectory)
+                .flatMap(root -> ClassFiles.below(root).stream().map(root::relativize))
+                .map(file -> file.toString().replace(File.separatorChar, '.').replaceFirst("\\.class$", ""))
+                .sorted()
+                .toList();
+        return Suggestions.closest(simpleName(name), known.stream().map(UserClasses::simpleName).toList())
+                .map(simple -> known.stream().filter(other -> simpleName(other).equals(simple)).toList())
+                .map(similar -> "; did you mean " + Suggestions.closest(name, similar).orElse(similar.get(0)) + "?")
+                .orElse("");
+    }
+
+    private static String simpleName(String name) {
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+    }
+
+    /** Creates a record from its settings, which may be omitted if all have defaults. */
+    public static <T> T bind(Class<T> type, @Nullable ObjectNode settings) {
+        try {
+            return LockstepMapper.json().bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
+        } catch (InvalidInputException e) {
+            throw new IllegalArgumentException("settings." + e.getMessage(), e);
+        }
+    }
+}
