@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.control.Controller;
+import dev.lockstep.data.ClassFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
@@ -10,7 +11,6 @@ import dev.lockstep.probe.Probes;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
-import dev.lockstep.data.ClassFiles;
 import dev.lockstep.threads.RuntimePool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -156,7 +156,8 @@ public final class PluginClassLoader extends URLClassLoader implements Probed {
             throw invalid(
                     String.join(" " + AddedProtocols.OPTION + " ", typed),
                     "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
-                            + " that names its class; or a class that implements " + Controller.class.getName() + " or " + Invariant.class.getName());
+                            + " that names its class; or a class that implements " + Controller.class.getName() + " or "
+                            + Invariant.class.getName());
         }
         for (Protocol<?> protocol : Protocols.all()) {
             for (Method method : protocol.getClass().getMethods()) {

@@ -1,14 +1,14 @@
 package dev.lockstep.stored;
 
-import dev.lockstep.check.Invariant;
-import dev.lockstep.node.ProtocolEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.check.Invariant;
 import dev.lockstep.control.Controller;
 import dev.lockstep.control.Controls;
 import dev.lockstep.control.Window;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;

@@ -1,18 +1,18 @@
 package dev.lockstep.scenario;
 
-import java.util.List;
-import java.util.ArrayList;
-import dev.lockstep.check.Invariant;
-import dev.lockstep.data.LockstepMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.check.Invariant;
 import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,10 @@ public record Checks(
         @Nullable Duration restartFailedAfter,
         @Nullable Liveness liveness,
         @Nullable Boolean leaks,
-        @Nullable List<CustomInvariant> custom, @Nullable MutualExclusion mutualExclusion, @Nullable Delivery delivery, @Internal UnsetFields unset) {
+        @Nullable List<CustomInvariant> custom,
+        @Nullable MutualExclusion mutualExclusion,
+        @Nullable Delivery delivery,
+        @Internal UnsetFields unset) {
 
     private static final String WATCHDOG = "watchdog";
     private static final String LINEARIZABILITY = "linearizability";
@@ -84,7 +87,11 @@ public record Checks(
                 nodeFailures,
                 restartFailedAfter,
                 null,
-                null, null, null, null, UnsetFields.NONE);
+                null,
+                null,
+                null,
+                null,
+                UnsetFields.NONE);
     }
 
     /** Creates checks without {@link #synchronousHop} and {@link #liveness}, and with the default policies. */
@@ -143,7 +150,8 @@ public record Checks(
      */
     public static Checks defaults() {
         UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
-        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, unset);
+        return new Checks(
+                true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, unset);
     }
 
     /** Returns a configuration with every check disabled. */
@@ -247,7 +255,8 @@ public record Checks(
 
     /** Returns a copy that also checks an invariant of the user's, whose constructor takes this record. */
     public Checks withInvariant(Class<? extends Invariant> type, Record settings) {
-        return with(new CustomInvariant(type.getName(), (ObjectNode) LockstepMapper.json().toTree(settings)));
+        return with(new CustomInvariant(
+                type.getName(), (ObjectNode) LockstepMapper.json().toTree(settings)));
     }
 
     private Checks with(CustomInvariant added) {
@@ -308,6 +317,10 @@ public record Checks(
                 policy,
                 restartAfter,
                 liveness,
-                leaks, custom, mutualExclusion, delivery, unset);
+                leaks,
+                custom,
+                mutualExclusion,
+                delivery,
+                unset);
     }
 }

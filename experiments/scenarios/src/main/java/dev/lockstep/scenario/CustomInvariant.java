@@ -5,7 +5,7 @@ import dev.lockstep.data.Abbreviated;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Invariant} of the user's, as an entry of {@link Checks#custom}. Each group of each run gets its own
+ * An {@link dev.lockstep.check.Invariant} of the user's, as an entry of {@link Checks#custom}. Each group of each run gets its own
  * instance. Its constructor may take the {@link dev.lockstep.protocol.Cluster}, a record of settings, or both.
  *
  * @param type the binary name of the class, which need not be public

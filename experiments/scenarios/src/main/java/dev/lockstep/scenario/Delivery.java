@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param within how long a message may be missing after it was sent, the last fault has healed, and the messages ahead
  *     of it have stopped arriving; null for 15 times the protocol's longest timeout
  */
-public record Delivery(String sent, String received, boolean duplicates, boolean order, @Nullable Duration within) {
+public record Delivery(
+        String sent,
+        String received,
+        boolean duplicates,
+        boolean order,
+        @Nullable Duration within) {
 
     /** The name of the check. */
     public static final String NAME = "delivery";

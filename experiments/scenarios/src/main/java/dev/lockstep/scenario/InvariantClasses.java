@@ -37,8 +37,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class InvariantClasses {
 
-    private static final Map<Search, ClassLoader> LOADERS =
-            CacheBuilder.newBuilder().softValues().maximumSize(4).<Search, ClassLoader>build().asMap();
+    private static final Map<Search, ClassLoader> LOADERS = CacheBuilder.newBuilder()
+            .softValues()
+            .maximumSize(4)
+            .<Search, ClassLoader>build()
+            .asMap();
 
     private final List<CustomInvariant> entries;
     private final List<Class<? extends Invariant>> types = new ArrayList<>();
@@ -49,7 +52,8 @@ public final class InvariantClasses {
     private InvariantClasses(Scenario scenario) {
         entries = Objects.requireNonNullElse(scenario.checks().custom(), List.of());
         IntStream.range(0, entries.size())
-                .forEach(index -> types.add(inEntry(index, () -> load(entries.get(index).type(), scenario))));
+                .forEach(index ->
+                        types.add(inEntry(index, () -> load(entries.get(index).type(), scenario))));
     }
 
     /**
@@ -87,7 +91,8 @@ public final class InvariantClasses {
     private static Invariant create(Class<? extends Invariant> type, @Nullable ObjectNode settings, Cluster group) {
         Optional<Constructor<?>> usable = Arrays.stream(type.getDeclaredConstructors())
                 .filter(candidate -> !candidate.isSynthetic() && !Modifier.isAbstract(type.getModifiers()))
-                .filter(candidate -> Arrays.stream(candidate.getParameterTypes()).allMatch(Class::isRecord))
+                .filter(candidate ->
+                        Arrays.stream(candidate.getParameterTypes()).allMatch(Class::isRecord))
                 .max(Comparator.<Constructor<?>, Boolean>comparing(one -> takesSettings(one) == (settings != null))
                         .thenComparing(Constructor::getParameterCount)
                         .thenComparing(Constructor::toString));
@@ -130,7 +135,8 @@ public final class InvariantClasses {
                 Arrays.stream(added.getURLs()).forEach(url -> locations.add(Path.of(URI.create(url.toString()))));
             }
         }
-        List.copyOf(locations).forEach(main -> ClassFiles.testClassesNextTo(main).ifPresent(locations::add));
+        List.copyOf(locations)
+                .forEach(main -> ClassFiles.testClassesNextTo(main).ifPresent(locations::add));
         long modifiedMillis = locations.stream()
                 .flatMap(root -> Files.isDirectory(root) ? ClassFiles.below(root).stream() : Stream.of(root))
                 .mapToLong(file -> file.toFile().lastModified())

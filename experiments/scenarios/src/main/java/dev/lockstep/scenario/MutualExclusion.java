@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-
 /**
  * The check that a lock has at most one holder. Its events may have the field {@code lock}, to tell locks apart, and
  * {@code holder}, to tell the threads of a node apart. A process that ends releases its locks; a paused one does not.

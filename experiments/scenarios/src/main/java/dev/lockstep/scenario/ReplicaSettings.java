@@ -1,8 +1,5 @@
 package dev.lockstep.scenario;
 
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableMap;
@@ -11,8 +8,11 @@ import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -1,19 +1,17 @@
 package dev.lockstep.store;
 
-import dev.lockstep.data.ConstantPool;
-import dev.lockstep.scenario.InvariantClasses;
-import dev.lockstep.data.ClassFiles;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
+import dev.lockstep.data.ClassFiles;
+import dev.lockstep.data.ConstantPool;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
-import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +68,8 @@ public final class ClassHashes {
                 hashes.putAll(OF_PLUGIN.get(protocol.getClass()));
                 locations.addAll(ReplicaSettings.classPath(scenario));
                 for (Class<?> invariant : InvariantClasses.of(scenario).types()) {
-                    hashes.put(invariant.getName(), hash(OF_PLUGIN.get(invariant).toString()));
+                    hashes.put(
+                            invariant.getName(), hash(OF_PLUGIN.get(invariant).toString()));
                 }
             }
             for (Path location : ClassFiles.withManifestClassPath(List.copyOf(locations))) {

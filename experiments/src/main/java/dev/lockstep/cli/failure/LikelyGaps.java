@@ -1,11 +1,11 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.data.ClassFiles;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.server.ServerOptions;
 import dev.lockstep.server.ServerProtocol;
-import dev.lockstep.data.ClassFiles;
 import dev.lockstep.threads.loader.GapScanner;
 import dev.lockstep.threads.loader.GapScanner.Place;
 import dev.lockstep.threads.loader.LoadSettings;

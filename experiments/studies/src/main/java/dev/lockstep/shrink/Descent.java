@@ -270,7 +270,8 @@ final class Descent {
     private static Stream<Scenario> withDefaultChecks(Scenario from) {
         Checks usual = Checks.defaults();
         return (from.checks().linearizability() ? Stream.of(usual, usual.withLinearizability()) : Stream.of(usual))
-                .flatMap(checks -> Stream.of(checks, checks.withApplicationChecksOf(from.checks())).distinct())
+                .flatMap(checks -> Stream.of(checks, checks.withApplicationChecksOf(from.checks()))
+                        .distinct())
                 .flatMap(checks -> Steps.built(from.toBuilder().checks(checks)).stream());
     }
 

@@ -1,7 +1,5 @@
 package dev.lockstep.data;
 
-import java.util.Arrays;
-import java.util.Optional;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.net.URI;
@@ -17,8 +15,10 @@ import java.nio.file.ProviderNotFoundException;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -112,7 +112,8 @@ public final class ClassFiles {
             URI base = location.toAbsolutePath().normalize().toUri();
             return entries == null
                     ? List.of()
-                    : Arrays.stream(entries.split(" ", -1)).filter(entry -> !entry.isEmpty())
+                    : Arrays.stream(entries.split(" ", -1))
+                            .filter(entry -> !entry.isEmpty())
                             .map(entry -> Path.of(base.resolve(entry)))
                             .toList();
         } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {

@@ -66,7 +66,8 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             return preset;
         }
         if (tree.isTextual() && handledType().isAnnotationPresent(Abbreviated.class)) {
-            return readFields(context.getNodeFactory().objectNode().set(type.names().get(0), tree), context, base);
+            return readFields(
+                    context.getNodeFactory().objectNode().set(type.names().get(0), tree), context, base);
         }
         if (!tree.isObject()) {
             throw new FieldException(parser, FieldException.Kind.VALUE, InputErrors.allowed(handledType()));

@@ -51,9 +51,14 @@ public final class UserClasses {
                 .map(file -> file.toString().replace(File.separatorChar, '.').replaceFirst("\\.class$", ""))
                 .sorted()
                 .toList();
-        return Suggestions.closest(simpleName(name), known.stream().map(UserClasses::simpleName).toList())
-                .map(simple -> known.stream().filter(other -> simpleName(other).equals(simple)).toList())
-                .map(similar -> "; did you mean " + Suggestions.closest(name, similar).orElse(similar.get(0)) + "?")
+        return Suggestions.closest(
+                        simpleName(name),
+                        known.stream().map(UserClasses::simpleName).toList())
+                .map(simple -> known.stream()
+                        .filter(other -> simpleName(other).equals(simple))
+                        .toList())
+                .map(similar ->
+                        "; did you mean " + Suggestions.closest(name, similar).orElse(similar.get(0)) + "?")
                 .orElse("");
     }
 
@@ -64,7 +69,8 @@ public final class UserClasses {
     /** Creates a record from its settings, which may be omitted if all have defaults. */
     public static <T> T bind(Class<T> type, @Nullable ObjectNode settings) {
         try {
-            return LockstepMapper.json().bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
+            return LockstepMapper.json()
+                    .bind(settings == null ? JsonNodeFactory.instance.objectNode() : settings, type);
         } catch (InvalidInputException e) {
             throw new IllegalArgumentException("settings." + e.getMessage(), e);
         }

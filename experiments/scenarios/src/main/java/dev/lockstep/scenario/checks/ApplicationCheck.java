@@ -59,7 +59,8 @@ final class ApplicationCheck implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return Stream.concat(interests.stream(), Stream.of(ApplicationEvent.class)).toList();
+        return Stream.concat(interests.stream(), Stream.of(ApplicationEvent.class))
+                .toList();
     }
 
     @Override
@@ -88,8 +89,8 @@ final class ApplicationCheck implements Invariant {
             throw violation;
         } catch (RuntimeException | AssertionError e) {
             InvariantViolation failure = FailedCode.ofObserver(this, e);
-            throw failure.withDetail(failure.detail() + "; this is an error in the invariant, not in the system"
-                    + (e instanceof AssertionError ? ". To report a violation, throw violation(detail)" : ""));
+            throw failure.withDetail("an error in the invariant, not in the system: " + failure.detail()
+                    + (e instanceof AssertionError ? "; to report a violation, throw violation(detail)" : ""));
         }
     }
 
@@ -115,19 +116,27 @@ final class ApplicationCheck implements Invariant {
     }
 
     private Optional<String> missingEvent() {
-        return check.requiredEvents().stream().filter(event -> !countsByName.containsKey(event)).findFirst();
+        return check.requiredEvents().stream()
+                .filter(event -> !countsByName.containsKey(event))
+                .findFirst();
     }
 
     private Examined relevantEvents() {
         MentionedEvents mentioned = MentionedEvents.in(check.getClass(), settings);
-        long count = sum(countsByName, event -> mentioned.names().contains(event) || check.requiredEvents().contains(event))
+        long count = sum(
+                        countsByName,
+                        event -> mentioned.names().contains(event)
+                                || check.requiredEvents().contains(event))
                 + sum(countsByType, mentioned::includes);
         if (count > 0) {
             return Examined.of(count, "events");
         }
         List<String> literals = mentioned.names().stream().sorted().toList();
         String advice = countsByName.keySet().stream()
-                .flatMap(event -> Suggestions.closest(event, literals).map(typo -> "it names " + typo + "; did you mean " + event + "?").stream())
+                .flatMap(
+                        event -> Suggestions.closest(event, literals)
+                                .map(typo -> "it names " + typo + "; did you mean " + event + "?")
+                                .stream())
                 .findFirst()
                 .orElse("if it needs no other, implement requiredEvents() or examined()");
         return Examined.nothing("there was no event that its class names" + occurred() + "; " + advice);
@@ -146,6 +155,8 @@ final class ApplicationCheck implements Invariant {
                 : countsByName.keySet().stream()
                         .limit(MAX_LISTED)
                         .collect(Collectors.joining(
-                                ", ", " (the application emitted: ", countsByName.size() > MAX_LISTED ? ", ...)" : ")"));
+                                ", ",
+                                " (the application emitted: ",
+                                countsByName.size() > MAX_LISTED ? ", ...)" : ")"));
     }
 }

@@ -46,7 +46,8 @@ public final class ApplicationChecks {
     private static Duration within(Delivery delivery, Deployment<?> deployment) {
         return Objects.requireNonNullElseGet(
                 delivery.within(),
-                () -> Collections.max(FaultModel.timeouts(deployment)).multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
+                () -> Collections.max(FaultModel.timeouts(deployment))
+                        .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
     }
 
     /**
@@ -69,11 +70,14 @@ public final class ApplicationChecks {
                     new ApplicationCheck(new DeliveryCheck(delivery, groups.one(), missing, isOrdered), null, true));
         }
         InvariantClasses classes = InvariantClasses.of(scenario);
-        List<CustomInvariant> custom = Objects.requireNonNullElse(scenario.checks().custom(), List.of());
+        List<CustomInvariant> custom =
+                Objects.requireNonNullElse(scenario.checks().custom(), List.of());
         IntStream.range(0, custom.size())
                 .forEach(index -> checks.add(() -> new ApplicationCheck(
                         classes.create(index, groups.one()), custom.get(index).settings(), isOrdered)));
-        return checks.stream().map(check -> groups.perGroup(group -> check.get())).toList();
+        return checks.stream()
+                .map(check -> groups.perGroup(group -> check.get()))
+                .toList();
     }
 
     /** Returns a field that a check requires of an event. */
@@ -95,7 +99,8 @@ public final class ApplicationChecks {
     }
 
     private static InvalidInputException malformed(String check, ApplicationEvent event, String expected) {
-        return new InvalidInputException("the event \"" + event + "\" must have " + expected + " for the check " + check);
+        return new InvalidInputException(
+                "the event \"" + event + "\" must have " + expected + " for the check " + check);
     }
 
     static String time(long nanos) {

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.scenario.checks.MissingMessages.Message;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
@@ -9,6 +8,7 @@ import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Delivery;
+import dev.lockstep.scenario.checks.MissingMessages.Message;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -100,8 +100,12 @@ final class DeliveryCheck implements Invariant {
         if (settings.order() && isOrdered) {
             boolean isNumbered = event.fields().containsKey(SEQUENCE);
             OrderedStream stream = new OrderedStream(
-                    node, event.fields().getOrDefault("key", ""), isNumbered ? restartNanos.getOrDefault(node, 0L) : -1);
-            places.put(message.id, new Place(stream, isNumbered ? ApplicationChecks.integer(name(), event, SEQUENCE) : events));
+                    node,
+                    event.fields().getOrDefault("key", ""),
+                    isNumbered ? restartNanos.getOrDefault(node, 0L) : -1);
+            places.put(
+                    message.id,
+                    new Place(stream, isNumbered ? ApplicationChecks.integer(name(), event, SEQUENCE) : events));
         }
     }
 
@@ -123,17 +127,22 @@ final class DeliveryCheck implements Invariant {
     private void checkOrder(Message message, Place place) {
         NavigableMap<Long, Message> stream = streams.computeIfAbsent(place.stream, absent -> new TreeMap<>());
         stream.put(place.position, message);
-        Optional.ofNullable(stream.lowerEntry(place.position)).ifPresent(before -> requireOrder(before.getValue(), message));
-        Optional.ofNullable(stream.higherEntry(place.position)).ifPresent(after -> requireOrder(message, after.getValue()));
+        Optional.ofNullable(stream.lowerEntry(place.position))
+                .ifPresent(before -> requireOrder(before.getValue(), message));
+        Optional.ofNullable(stream.higherEntry(place.position))
+                .ifPresent(after -> requireOrder(message, after.getValue()));
     }
 
     private void requireOrder(Message earlier, Message later) {
         if (later.arrival < earlier.arrival) {
-            throw violation(cluster.nameOf(earlier.sender) + " sent message " + earlier.id + " before " + later.id + ", but "
+            throw violation(cluster.nameOf(earlier.sender) + " sent message " + earlier.id + " before " + later.id
+                            + ", but "
                             + later.id + " was processed " + firstDelivery(later) + ", before " + earlier.id + " "
                             + firstDelivery(earlier))
                     .rule("message-reordered")
-                    .nodes(IntStream.of(earlier.sender, later.receiver, earlier.receiver).distinct().toArray());
+                    .nodes(IntStream.of(earlier.sender, later.receiver, earlier.receiver)
+                            .distinct()
+                            .toArray());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.scenario.Delivery;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -13,6 +12,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
@@ -238,7 +238,11 @@ public final class FaultModel {
     private Optional<Duration> deadline() {
         Liveness liveness = scenario.checks().liveness();
         Delivery delivery = scenario.checks().delivery();
-        return Stream.of(scenario.checks().recovery(), watchdog(), liveness == null ? null : liveness.within(), delivery == null ? null : delivery.within())
+        return Stream.of(
+                        scenario.checks().recovery(),
+                        watchdog(),
+                        liveness == null ? null : liveness.within(),
+                        delivery == null ? null : delivery.within())
                 .filter(Objects::nonNull)
                 .min(Duration::compareTo);
     }

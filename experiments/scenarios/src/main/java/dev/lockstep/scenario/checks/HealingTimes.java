@@ -113,7 +113,9 @@ public final class HealingTimes {
     /** Returns when the faults that a run has injected have healed and every node is back. A trigger may stay armed. */
     Optional<Duration> healedCompletely(FaultPlan injected) {
         return healed(
-                new FaultPlan(injected.faults().stream().filter(fault -> !FaultType.of(fault).injectsFaults()).toList()),
+                new FaultPlan(injected.faults().stream()
+                        .filter(fault -> !FaultType.of(fault).injectsFaults())
+                        .toList()),
                 false);
     }
 
@@ -130,7 +132,8 @@ public final class HealingTimes {
                         faults,
                         scenario.cluster(),
                         deployment.survivedByzantine(),
-                        deployment.recoversByReboot(), mayStayDown)
+                        deployment.recoversByReboot(),
+                        mayStayDown)
                 .map(healed -> Comparators.max(healed, settled));
     }
 }

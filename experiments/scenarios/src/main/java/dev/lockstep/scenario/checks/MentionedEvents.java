@@ -42,8 +42,8 @@ record MentionedEvents(Set<String> types, Set<String> names) {
                 .forEach(name -> types.remove(name.substring(0, name.lastIndexOf('$'))));
         types.remove(ProtocolEvent.class.getName());
         if (settings != null) {
-            settings.forEach(value -> Stream.concat(Stream.of(value), value.valueStream())
-                    .forEach(item -> names.add(item.asText())));
+            settings.forEach(value ->
+                    Stream.concat(Stream.of(value), value.valueStream()).forEach(item -> names.add(item.asText())));
         }
         return new MentionedEvents(types, names);
     }

@@ -72,17 +72,20 @@ final class MissingMessages {
                 .filter(Message::isSent)
                 .sorted(Comparator.comparingLong(message -> message.sentNanos))
                 .toList();
-        List<Message> missing = sent.stream().filter(message -> !message.isReceived()).toList();
+        List<Message> missing =
+                sent.stream().filter(message -> !message.isReceived()).toList();
         if (missing.isEmpty()) {
             return Optional.empty();
         }
         String summary = count(missing, sent) + " missing (" + ids(missing) + "), but ";
         Optional<Duration> faultsEnd = healed.get();
         if (faultsEnd.isEmpty() || obstacle != null) {
-            return Optional.of(summary + Objects.requireNonNullElse(obstacle, "a fault never heals; let every fault end"));
+            return Optional.of(
+                    summary + Objects.requireNonNullElse(obstacle, "a fault never heals; let every fault end"));
         }
         long healedNanos = Math.max(faultsEnd.get().toNanos(), restartedNanos);
-        long dueNanos = Math.min(endNanos - withinNanos, oldestDraining(all, endNanos) - withinNanos / OVERTAKING_DIVISOR);
+        long dueNanos =
+                Math.min(endNanos - withinNanos, oldestDraining(all, endNanos) - withinNanos / OVERTAKING_DIVISOR);
         List<Message> lost = missing.stream()
                 .filter(message -> Math.max(message.sentNanos, healedNanos) <= dueNanos)
                 .toList();
@@ -92,7 +95,8 @@ final class MissingMessages {
         return isInFlight(missing.get(0), sent, healedNanos, endNanos)
                 ? Optional.empty()
                 : Optional.of(summary + "the run is too short to call that a loss: it must continue for "
-                        + ApplicationChecks.time(timeToDecide(Duration.ofNanos(withinNanos)).toNanos())
+                        + ApplicationChecks.time(
+                                timeToDecide(Duration.ofNanos(withinNanos)).toNanos())
                         + " after the faults and any backlog; raise duration, or lower checks.delivery.within");
     }
 
@@ -101,7 +105,11 @@ final class MissingMessages {
      * ones may be queued behind it. A message without an acknowledgement counts as the newest that has arrived.
      */
     private long oldestDraining(List<Message> all, long endNanos) {
-        long newestNanos = all.stream().filter(Message::isReceived).mapToLong(message -> message.sentNanos).max().orElse(0);
+        long newestNanos = all.stream()
+                .filter(Message::isReceived)
+                .mapToLong(message -> message.sentNanos)
+                .max()
+                .orElse(0);
         return all.stream()
                 .filter(message -> message.isReceived() && message.lastReceivedNanos > endNanos - withinNanos)
                 .mapToLong(message -> message.isSent() ? message.sentNanos : newestNanos)

@@ -82,7 +82,11 @@ final class MutualExclusionCheck implements Invariant {
                 acquireToken(lock, claim);
             } else {
                 // the tokens of different locks are not comparable
-                boolean isAmbiguous = locks.keySet().stream().filter(other -> !other.isEmpty()).limit(2).count() > 1;
+                boolean isAmbiguous = locks.keySet().stream()
+                                .filter(other -> !other.isEmpty())
+                                .limit(2)
+                                .count()
+                        > 1;
                 use(isAmbiguous ? ApplicationChecks.field(name(), named, LOCK) : lock, claim);
             }
         } else if (named.name().equals(settings.released())) {
@@ -169,7 +173,8 @@ final class MutualExclusionCheck implements Invariant {
         if (handovers > 0) {
             return Examined.of(handovers, "handovers");
         }
-        return Examined.nothing((settings.fencing() ? "no lock was used with a second token" : "no lock had a second holder")
-                + "; add a contender, a fault of the holder, or time");
+        return Examined.nothing(
+                (settings.fencing() ? "no lock was used with a second token" : "no lock had a second holder")
+                        + "; add a contender, a fault of the holder, or time");
     }
 }

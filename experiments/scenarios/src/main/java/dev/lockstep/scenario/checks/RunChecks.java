@@ -1,12 +1,12 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.check.FailedCode;
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Examined;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
@@ -267,7 +267,8 @@ public final class RunChecks {
      * @throws InvalidInputException if a check has rejected an event as malformed
      */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
-        if (violation.invariant().equals(FailedCode.OBSERVER) && violation.getCause() instanceof InvalidInputException malformed) {
+        if (violation.invariant().equals(FailedCode.OBSERVER)
+                && violation.getCause() instanceof InvalidInputException malformed) {
             throw malformed;
         }
         return CheckLedger.cutShort(all, activity, violation);

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.syntax;
 
-import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.CommonRoles;
@@ -15,6 +14,7 @@ import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.ReplicaEvent;
 import dev.lockstep.replication.ReplicationProtocol;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.LiveOptions;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Protocols;

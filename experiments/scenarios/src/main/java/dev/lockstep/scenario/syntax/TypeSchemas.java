@@ -1,11 +1,11 @@
 package dev.lockstep.scenario.syntax;
 
-import dev.lockstep.data.Abbreviated;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.Abbreviated;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;

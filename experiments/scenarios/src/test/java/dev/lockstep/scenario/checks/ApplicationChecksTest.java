@@ -2,7 +2,7 @@ package dev.lockstep.scenario.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.lockstep.scenario.Run;
+
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.InvalidInputException;
@@ -13,6 +13,7 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -35,8 +36,9 @@ class ApplicationChecksTest {
     private static final String PREFIX = ApplicationChecksTest.class.getName() + "$";
 
     private static Scenario scenario(String checks, String script, String... assignments) {
-        return ScenarioTree.parse("{protocol: scripted-application, nodes: 3, clients: 0, duration: 30s, options: {script: '"
-                        + script + "'}, checks: {watchdog: null, " + checks + "}}")
+        return ScenarioTree.parse(
+                        "{protocol: scripted-application, nodes: 3, clients: 0, duration: 30s, options: {script: '"
+                                + script + "'}, checks: {watchdog: null, " + checks + "}}")
                 .with(List.of(assignments))
                 .bind();
     }
@@ -106,7 +108,11 @@ class ApplicationChecksTest {
             order: true | 100ms 1 received id=b; 200ms 1 received id=a | | FAILED | sent message a before b
             """)
     void acknowledgedMessagesArrive(
-            @Nullable String options, String script, @Nullable String faults, CheckStatus status, @Nullable String reason) {
+            @Nullable String options,
+            String script,
+            @Nullable String faults,
+            CheckStatus status,
+            @Nullable String reason) {
         String checks = "delivery: {" + Objects.requireNonNullElse(options, "") + "}";
         assertVerdict(scenario(checks, "1s 0 sent id=a; 2s 0 sent id=b;" + script, faults(faults)), status, reason);
     }
@@ -114,7 +120,8 @@ class ApplicationChecksTest {
     @ParameterizedTest
     @CsvSource({"key=x, key=y", "sequence=2, sequence=1"})
     void keysAndSequenceNumbersDefineTheOrder(String first, String second) {
-        String script = "1s 0 sent id=a " + first + "; 2s 0 sent id=b " + second + "; 3s 1 received id=b; 4s 1 received id=a";
+        String script =
+                "1s 0 sent id=a " + first + "; 2s 0 sent id=b " + second + "; 3s 1 received id=b; 4s 1 received id=a";
         assertVerdict(scenario("delivery: {order: true}", script), CheckStatus.PASSED, null);
     }
 
@@ -148,7 +155,8 @@ class ApplicationChecksTest {
             check.observe(1, 1, new ApplicationEvent("received", Map.of("id", "b")));
             assertThat(check.undecided()).extracting(Undecided::reason).containsExactly(ApplicationChecks.UNORDERED);
         }
-        assertThatThrownBy(() -> checks.get(1).finish(Duration.ofMinutes(1).toNanos())).hasMessageContaining("lost");
+        assertThatThrownBy(() -> checks.get(1).finish(Duration.ofMinutes(1).toNanos()))
+                .hasMessageContaining("lost");
     }
 
     private static final class FewVotes implements Invariant {
@@ -157,6 +165,7 @@ class ApplicationChecksTest {
         private final Cluster cluster;
         private int left;
 
+        @SuppressWarnings("UnusedMethod") // called by reflection
         FewVotes(Cluster cluster, Settings settings) {
             this.cluster = cluster;
             this.left = settings.limit();
@@ -206,7 +215,10 @@ class ApplicationChecksTest {
             """)
     void aUsersInvariantPassesOnlyIfItsEventsOccur(
             String type, String settings, String script, CheckStatus status, @Nullable String reason) {
-        assertVerdict(scenario("custom: [{type: " + PREFIX + type + ", settings: {" + settings + "}}]", script), status, reason);
+        assertVerdict(
+                scenario("custom: [{type: " + PREFIX + type + ", settings: {" + settings + "}}]", script),
+                status,
+                reason);
     }
 
     @Test

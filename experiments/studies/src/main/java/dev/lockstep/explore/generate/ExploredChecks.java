@@ -1,6 +1,5 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.scenario.checks.ApplicationChecks;
 import com.google.common.collect.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
@@ -11,6 +10,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -271,7 +271,8 @@ final class ExploredChecks {
                 requested.nodeFailures(),
                 requested.restartFailedAfter());
         // a stall may begin some time after the healing
-        return new Plan(safety.withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
+        return new Plan(
+                safety.withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
     }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */

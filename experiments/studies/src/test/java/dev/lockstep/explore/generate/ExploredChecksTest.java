@@ -1,7 +1,5 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.scenario.Checks;
-import java.util.stream.Stream;
 import static dev.lockstep.scenario.Verdicts.assertPassed;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,11 +9,13 @@ import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OperationKinds;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,14 +78,15 @@ class ExploredChecksTest {
             delivery: {} | 1s 0 sent id=a; 2s 1 received id=a; 3s 0 sent id=b; 4s 1 received id=b | true |
             """)
     void generatedRunsDecideTheChecksOfAnApplication(String checks, String script, boolean catchesUp, String failed) {
-        String yaml = "{protocol: scripted-application, nodes: 3, clients: 0, checks: {" + checks + "}, options: {script: '"
-                + script + "', catchesUp: " + catchesUp + "}}";
+        String yaml = "{protocol: scripted-application, nodes: 3, clients: 0, checks: {" + checks
+                + "}, options: {script: '" + script + "', catchesUp: " + catchesUp + "}}";
         HuntPlan plan = Explorations.plan(yaml, StrategyName.SWARM, 4);
         Checks requested = plan.scenario().checks();
         assertThat(Explorations.generate(plan))
                 .extracting(Scenario::checks)
                 .allMatch(generated -> generated.equals(generated.withApplicationChecksOf(requested)));
-        assertThat(Explorations.failedChecks(plan)).containsExactlyElementsOf(Stream.ofNullable(failed).toList());
+        assertThat(Explorations.failedChecks(plan))
+                .containsExactlyElementsOf(Stream.ofNullable(failed).toList());
     }
 
     @Test
