@@ -8,8 +8,11 @@ import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -62,6 +65,20 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         common.kinds().all().forEach(kind -> all.add(common.ofReplica(kind.first())));
         ofOverridden(scenario).values().forEach(replica -> all.addAll(replica.deployments.values()));
         return all;
+    }
+
+    /** Returns the jars and class directories of all kinds and versions of a server. Other protocols have none. */
+    public static List<Path> classPath(Scenario scenario) {
+        if (!scenario.deployment().capabilities().isDefinedByOptions()) {
+            return List.of();
+        }
+        Map<Record, Deployment<?>> byOptions = new LinkedHashMap<>();
+        allDeployments(scenario).forEach(deployment -> byOptions.putIfAbsent(deployment.options(), deployment));
+        return byOptions.values().stream()
+                .flatMap(deployment -> deployment.classPath().stream())
+                .map(Path::of)
+                .distinct()
+                .toList();
     }
 
     /**

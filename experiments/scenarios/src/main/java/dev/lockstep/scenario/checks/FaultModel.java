@@ -12,6 +12,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
@@ -236,7 +237,12 @@ public final class FaultModel {
 
     private Optional<Duration> deadline() {
         Liveness liveness = scenario.checks().liveness();
-        return Stream.of(scenario.checks().recovery(), watchdog(), liveness == null ? null : liveness.within())
+        Delivery delivery = scenario.checks().delivery();
+        return Stream.of(
+                        scenario.checks().recovery(),
+                        watchdog(),
+                        liveness == null ? null : liveness.within(),
+                        delivery == null ? null : delivery.within())
                 .filter(Objects::nonNull)
                 .min(Duration::compareTo);
     }

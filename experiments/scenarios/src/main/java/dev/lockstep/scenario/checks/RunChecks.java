@@ -2,9 +2,11 @@ package dev.lockstep.scenario.checks;
 
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Examined;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
@@ -76,8 +78,9 @@ public final class RunChecks {
      * Creates the checks.
      *
      * @param isResumed whether nodes start from files that an earlier run wrote
+     * @param hasProcesses whether nodes are real processes
      */
-    public RunChecks(CheckedRun run, boolean isResumed) {
+    public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
         this.settings = run.scenario().checks();
         this.deployment = run.scenario().deployment();
@@ -88,6 +91,7 @@ public final class RunChecks {
         if (settings.invariants()) {
             add(assertions, null);
         }
+        addOfApplication(!hasProcesses || deployment.ordersEvents());
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
@@ -266,8 +270,16 @@ ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided
                 new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL").rule("undecided")));
     }
 
-    /** Returns the ledger of a run that a violation ended. */
+    /**
+     * Returns the ledger of a run that a violation ended.
+     *
+     * @throws InvalidInputException if a check has rejected an event as malformed
+     */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
+if (violation.invariant().equals(FailedCode.OBSERVER)
+                && violation.getCause() instanceof InvalidInputException malformed) {
+            throw malformed;
+        }
         return withoutClientAdvice(CheckLedger.cutShort(listed(), activity, violation));
     }
 
@@ -318,6 +330,11 @@ ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided
         } else {
             skip(LinearizableClients.NAME, whyNoLinearizability());
         }
+    }
+
+    private void addOfApplication(boolean isOrdered) {
+        ApplicationChecks.of(run.scenario(), () -> run.healing().healedCompletely(run.allFaults()), isOrdered)
+                .forEach(check -> add(check, null));
     }
 
     private Invariant linearizability() {

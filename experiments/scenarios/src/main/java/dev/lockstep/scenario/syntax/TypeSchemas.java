@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.Abbreviated;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;
@@ -117,6 +118,10 @@ final class TypeSchemas {
             return ofFamily(type);
         } else if (type.isAnnotationPresent(Shorthand.class)) {
             return ofComponent(RecordClass.of(type).components().get(0));
+        } else if (type.isAnnotationPresent(Abbreviated.class)) {
+            ObjectNode either = JsonTrees.emptyObject();
+            either.putArray("anyOf").add(ofRecord(type, defaultsOf(type))).add(typed("string"));
+            return either;
         } else if (type.isRecord()) {
             return orPreset(type, ofRecord(type, defaultsOf(type)));
         }

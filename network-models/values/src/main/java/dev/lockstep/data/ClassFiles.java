@@ -1,6 +1,5 @@
-package dev.lockstep.store;
+package dev.lockstep.data;
 
-import com.google.common.base.Splitter;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.net.URI;
@@ -16,8 +15,10 @@ import java.nio.file.ProviderNotFoundException;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -75,6 +76,14 @@ public final class ClassFiles {
         }
     }
 
+    /** Returns the test classes of the Maven or Gradle project whose main classes are in this directory. */
+    public static Optional<Path> testClassesNextTo(Path classes) {
+        return Optional.of(classes)
+                .filter(main -> main.endsWith("target/classes") || main.endsWith("classes/java/main"))
+                .map(main -> main.resolveSibling(main.endsWith("main") ? "test" : "test-classes"))
+                .filter(TextFiles::exists);
+    }
+
     private static boolean isIdentifier(String name) {
         return name.codePoints().allMatch(Character::isJavaIdentifierPart);
     }
@@ -103,9 +112,8 @@ public final class ClassFiles {
             URI base = location.toAbsolutePath().normalize().toUri();
             return entries == null
                     ? List.of()
-                    : Splitter.on(' ')
-                            .omitEmptyStrings()
-                            .splitToStream(entries)
+                    : Arrays.stream(entries.split(" ", -1))
+                            .filter(entry -> !entry.isEmpty())
                             .map(entry -> Path.of(base.resolve(entry)))
                             .toList();
         } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {
