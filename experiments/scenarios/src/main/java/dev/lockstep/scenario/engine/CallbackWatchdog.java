@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.hosting.DebugAgent;
 import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.kernel.SimulationHooks;
 import java.lang.management.ManagementFactory;
@@ -22,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * healthy run has no overhead.
  *
  * <p>A callback is charged for its CPU time and for the time that it is blocked. Neither advances while the machine is
- * suspended or a debugger has paused the run. While other threads work for the callback, it is charged for their CPU time instead of its wait,
+ * suspended. If a debugger can stop threads, only CPU time counts. While other threads work for the callback, it is charged for their CPU time instead of its wait,
  * which would grow with the machine's load.
  */
 final class CallbackWatchdog implements AutoCloseable {
@@ -66,6 +68,7 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private final Callbacks callbacks;
     private final Consumer<InvariantViolation> onStuck;
+    private final BooleanSupplier mayBeSuspended;
     private final Thread thread = Thread.currentThread();
     private final long budgetNanos;
     private final long pollNanos;
@@ -87,7 +90,12 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private volatile @Nullable InvariantViolation violation;
 
-    private CallbackWatchdog(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
+    private CallbackWatchdog(
+            Callbacks callbacks,
+            Duration budget,
+            Consumer<InvariantViolation> onStuck,
+            BooleanSupplier mayBeSuspended) {
+        this.mayBeSuspended = mayBeSuspended;
         this.callbacks = callbacks;
         this.onStuck = onStuck;
         this.budgetNanos = budget.toNanos();
@@ -102,7 +110,15 @@ final class CallbackWatchdog implements AutoCloseable {
      *     interrupt
      */
     static CallbackWatchdog start(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
-        CallbackWatchdog watch = new CallbackWatchdog(callbacks, budget, onStuck);
+        return start(callbacks, budget, onStuck, DebugAgent::isLoaded);
+    }
+
+    static CallbackWatchdog start(
+            Callbacks callbacks,
+            Duration budget,
+            Consumer<InvariantViolation> onStuck,
+            BooleanSupplier mayBeSuspended) {
+        CallbackWatchdog watch = new CallbackWatchdog(callbacks, budget, onStuck, mayBeSuspended);
         watch.schedulePoll();
         return watch;
     }
@@ -191,7 +207,8 @@ final class CallbackWatchdog implements AutoCloseable {
             boolean isWaiting = worker == null && (awaitsInput || thread.getState() != Thread.State.RUNNABLE);
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
-            if (cpuNow - cpuNanos + waitedNanos + delegatedNanos >= budgetNanos) {
+            long blockedNanos = mayBeSuspended.getAsBoolean() ? 0 : waitedNanos;
+            if (cpuNow - cpuNanos + blockedNanos + delegatedNanos >= budgetNanos) {
                 abort(now, commonFrames);
             }
         }

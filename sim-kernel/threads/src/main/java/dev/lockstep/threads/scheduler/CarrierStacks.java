@@ -1,5 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
+import dev.lockstep.hosting.DebugAgent;
 import dev.lockstep.hosting.DelegatedCpu;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -104,6 +105,10 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
             thread.stack = idle.isEmpty() ? newCarrier() : idle.pop();
         }
         Thread next = thread == null ? host : (Thread) thread.stack;
+        if (thread != null && next instanceof Carrier carrier && DebugAgent.isLoaded()) {
+            // debuggers show only the carrier, and the nodes share their classes
+            carrier.setName("node " + thread.incarnation.node() + ": " + thread.getName());
+        }
         baton = next;
         if (next != Thread.currentThread()) {
             LockSupport.unpark(next);
@@ -209,7 +214,9 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
         }
 
         private boolean waitsElsewhere() {
-            return getState() != State.RUNNABLE && !(LockSupport.getBlocker(this) instanceof CarrierStacks);
+            return getState() != State.RUNNABLE
+                    && !(LockSupport.getBlocker(this) instanceof CarrierStacks)
+                    && !DebugAgent.isLoaded();
         }
 
         private long cpuNanos() {

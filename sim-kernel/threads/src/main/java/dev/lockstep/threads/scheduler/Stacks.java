@@ -1,5 +1,7 @@
 package dev.lockstep.threads.scheduler;
 
+import dev.lockstep.hosting.DebugAgent;
+
 /**
  * Holds the call stacks of simulated threads, and switches between them. The choice of implementation does not affect
  * the result of a run.
@@ -11,7 +13,8 @@ interface Stacks {
     static Stacks create(GuestRuntime runtime) {
         boolean hasContinuations =
                 Runtime.version().feature() >= 25 && !"false".equals(System.getProperty(CONTINUATIONS));
-        return hasContinuations ? new ContinuationStacks() : new CarrierStacks(runtime);
+        // a debugger can list and step only threads that the JVM knows
+        return hasContinuations && !DebugAgent.isLoaded() ? new ContinuationStacks() : new CarrierStacks(runtime);
     }
 
     /**

@@ -1,0 +1,56 @@
+package dev.lockstep.scenario.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.kernel.SimulationHooks.Running;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CallbackWatchdogTest {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackThatWaitsIsAbortedUnlessADebuggerMayHaveStoppedIt(boolean isDebugged) {
+        WaitingCallback callback = new WaitingCallback();
+
+        try (CallbackWatchdog watchdog =
+                CallbackWatchdog.start(callback, Duration.ofMillis(100), stuck -> {}, () -> isDebugged)) {
+            Uninterruptibles.awaitUninterruptibly(callback.polls);
+
+            assertThat(watchdog.violation() == null).isEqualTo(isDebugged);
+        }
+    }
+
+    private static final class WaitingCallback implements CallbackWatchdog.Callbacks {
+
+        /** Twice the polls of one budget. */
+        final CountDownLatch polls = new CountDownLatch(100);
+
+        private boolean isAborted;
+
+        @Override
+        public Running runningOn(Thread thread) {
+            if (thread.getState() == Thread.State.WAITING) {
+                polls.countDown();
+            }
+            // ends when it is aborted, so that the watchdog does not stop the test's thread
+            return isAborted ? null : new Running(0, 1);
+        }
+
+        @Override
+        public String callerClass() {
+            return "";
+        }
+
+        @Override
+        public InvariantViolation abort(Running call, String caller, List<StackTraceElement> frames) {
+            isAborted = true;
+            return new InvariantViolation("hang", "does not return");
+        }
+    }
+}
