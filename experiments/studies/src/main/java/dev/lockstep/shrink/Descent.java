@@ -151,6 +151,17 @@ final class Descent {
         } while (Steps.count(scenario) < before && Steps.count(scenario) > FEW_STEPS);
     }
 
+    /** Spends runs only on removing steps until few are left, for systems whose runs are too slow to try every pass. */
+    void removeStepsFirst(CandidateRunner runner) {
+        int before;
+        do {
+            before = Steps.count(scenario);
+            exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
+            removeBackwards(runner);
+        } while (Steps.count(scenario) > Shrinker.READABLE_STEPS
+                && (Steps.count(scenario) < before || removeWithOtherSeed(runner)));
+    }
+
     /**
      * Removes blocks of steps, latest first, because that leaves the run before them unchanged. The block grows after a
      * success and halves after a failure, so its size adapts to the density of necessary steps.

@@ -57,6 +57,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .map(network -> scenario.toBuilder().network(network))));
         passes.add(scenario -> built(workloads
                 .simpler(scenario.workload())
+                .filter(workload -> scenario.clients() > 0)
                 .map(workload -> scenario.toBuilder().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
         ScriptSimplifier.edits().forEach(pass -> passes.add(ofScript(pass)));

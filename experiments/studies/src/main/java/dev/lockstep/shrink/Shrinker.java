@@ -23,6 +23,10 @@ import java.util.function.Supplier;
  */
 public final class Shrinker {
 
+    /** The number of steps that a reader takes in at a glance. Removing more is not worth runs with other seeds at first. */
+    @Internal
+    public static final int READABLE_STEPS = 3;
+
     /** After a stop, the original run still gets this many events to reproduce the failure. */
     private static final long SHORT_RUN_EVENTS = 50_000;
 
@@ -92,6 +96,9 @@ public final class Shrinker {
             BooleanSupplier isHalfSpent = () -> 2L * runner.runs() >= limits.mostRuns()
                     || System.nanoTime() - startNanos > limits.longest().toNanos() / 2;
             descent.thinOut(runner);
+            if (scenario.deployment().capabilities().isExpensive()) {
+                descent.removeStepsFirst(runner);
+            }
             // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
             runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
             descent.descendWithScript(runner, true);
