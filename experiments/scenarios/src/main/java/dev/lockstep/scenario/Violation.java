@@ -105,6 +105,13 @@ public record Violation(
         return invariant.equals(earlier.invariant) || replacesCheckOf(earlier);
     }
 
+    /** Returns whether a check found this. Otherwise the run could not continue, and a run that does has no such check. */
+    @Internal
+    public boolean isOfCheck() {
+        return !FailedCode.isNamed(invariant)
+                && !List.of("event-limit", "controller-failed").contains(invariant);
+    }
+
     private boolean replacesCheckOf(Violation earlier) {
         return invariant.equals(LinearizableClients.NAME)
                 && earlier.invariant.equals(ExternalSystem.FINAL_READS)

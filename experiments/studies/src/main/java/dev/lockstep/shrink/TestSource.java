@@ -27,11 +27,17 @@ record TestSource(String className, String text) {
     private static final int MAX_KINDS = 2;
     private static final String INDENT = " ".repeat(16);
 
+    private static final String ALL_PASSED = """
+            // An undecided check is not a pass. The scenario may need a longer duration to decide it.
+                    assertEquals(CheckStatus.PASSED, result.status(), () -> result.checks().toString());""";
+
+    /** Servers without clients may have no check that could pass. */
+    private static final String NONE_UNDECIDED = "assertEquals(List.of(), result.undecided());";
+
     private static final String TEXT = """
         import static org.junit.jupiter.api.Assertions.assertEquals;
 
-        import dev.lockstep.scenario.CheckStatus;
-        import dev.lockstep.scenario.RunResult;
+        %simport dev.lockstep.scenario.RunResult;
         import dev.lockstep.scenario.Runner;
         import dev.lockstep.scenario.Scenario;
         import java.util.List;
@@ -47,8 +53,7 @@ record TestSource(String className, String text) {
                 RunResult result = Runner.run(scenario, %dL);
 
                 assertEquals(List.of(), result.violations());
-                // An undecided check is not a pass. The scenario may need a longer duration to decide it.
-                assertEquals(CheckStatus.PASSED, result.status(), () -> result.checks().toString());
+                %s
             }
         }
         """;
@@ -63,6 +68,7 @@ record TestSource(String className, String text) {
         Scenario scenario = capsule.resolvedScenario();
         String check = capsule.violation().invariant();
         String className = className(run);
+        boolean mayPassNone = scenario.clients() == 0 && !capsule.violation().isOfCheck();
         String yaml = JavaText.expression(
                 ScenarioText.whole(scenario, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
@@ -70,11 +76,13 @@ record TestSource(String className, String text) {
                 String.format(
                         Locale.ROOT,
                         TEXT,
+                        mayPassNone ? "" : "import dev.lockstep.scenario.CheckStatus;\n",
                         "violation of " + check.replaceAll("[^\\w.-]+", " "),
                         className,
                         methodName(check, kinds(scenario)),
                         yaml,
-                        capsule.seed()));
+                        capsule.seed(),
+                        mayPassNone ? NONE_UNDECIDED : ALL_PASSED));
     }
 
     private static String className(String run) {
