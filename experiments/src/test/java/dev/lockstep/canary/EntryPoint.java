@@ -45,6 +45,8 @@ enum EntryPoint {
     JAVA_SWEEP("Sweep.run", "Sweep.prepare"),
     JAVA_SCORECARD("Scorecard.run"),
     JAVA_REPLAY("Capsule.replay"),
+    JAVA_REGRESSION_TEST("Simulations.replay"),
+    JAVA_EXPLORATION("Exploration.check"),
     JAVA_DEBUGGER("Debugger.of"),
     STEP_TEST("TestCluster.start"),
     PROPERTY("Simulations.check"),
@@ -69,10 +71,17 @@ enum EntryPoint {
     /** The CPU time of a cell, relative to the others. A matrix runs one in this many cells of the column. */
     int cost() {
         return switch (this) {
-            case CALIBRATE, EXPLORE, EXPLORE_BY_NAME, EXPLORE_EXHAUSTIVE, EXPLORE_MERGED, JAVA_SCORECARD, PREDICT -> 7;
+            case CALIBRATE,
+                    EXPLORE,
+                    EXPLORE_BY_NAME,
+                    EXPLORE_EXHAUSTIVE,
+                    EXPLORE_MERGED,
+                    JAVA_SCORECARD,
+                    JAVA_EXPLORATION,
+                    PREDICT -> 7;
             case REAL, SCORECARD, GROWTH, JAVA_REAL_RUN, GENERATED_SCENARIOS, SHRINK -> 4;
             case SWEEP_RESUMED, SWEEP_WITH_CONTROL, SWEEP_MERGED, COMPARE_STORED, BASELINE_COMPARE, DIAGNOSE -> 3;
-            case COMPARE_ARMS, TUNE, BASELINE_SAVE, SERVE, REPLAY_ALL, JAVA_EXPERIMENT -> 2;
+            case COMPARE_ARMS, TUNE, BASELINE_SAVE, SERVE, REPLAY_ALL, JAVA_EXPERIMENT, JAVA_REGRESSION_TEST -> 2;
             default -> 1;
         };
     }
@@ -123,6 +132,8 @@ enum EntryPoint {
             case JAVA_SWEEP -> JavaCalls.sweep(subject);
             case JAVA_SCORECARD -> JavaCalls.scorecard(subject);
             case JAVA_REPLAY -> JavaCalls.replay(subject);
+            case JAVA_REGRESSION_TEST -> onCapsule(subject, JavaCalls::regressionTest);
+            case JAVA_EXPLORATION -> JavaCalls.exploration(subject);
             case JAVA_DEBUGGER -> JavaCalls.debugger(subject);
             case STEP_TEST -> JavaCalls.stepTest(subject);
             case PROPERTY -> JavaCalls.property(JavaCalls.AnySeed.class, subject);

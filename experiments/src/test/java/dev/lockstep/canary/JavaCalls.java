@@ -6,6 +6,7 @@ import dev.lockstep.debug.Debugger;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
 import dev.lockstep.experiment.Scorecard;
+import dev.lockstep.property.Exploration;
 import dev.lockstep.property.LockstepDomain;
 import dev.lockstep.property.PropertyRun;
 import dev.lockstep.property.Simulated;
@@ -23,6 +24,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +102,26 @@ final class JavaCalls {
                 .map(capsule ->
                         grade(subject, capsule.replay(ProgressListener.NONE).result()))
                 .orElse(NO_CAPSULE);
+    }
+
+    static Report regressionTest(Path capsule) {
+        try {
+            return new Report(false, Simulations.replay(capsule).checks().toString());
+        } catch (AssertionError failure) {
+            return new Report(true, failure.getMessage());
+        }
+    }
+
+    /** An exploration also fails if four runs leave a check undecided, which is no claim about the subject. */
+    static Report exploration(Subject subject) {
+        try {
+            Exploration exploration =
+                    Exploration.of(Path.of(subject.file())).runs(4).jobs(1);
+            return new Report(
+                    false, exploration.saveTo(subject.directory()).check().toString());
+        } catch (AssertionError failure) {
+            return new Report(failure.getMessage().startsWith("violation of"), failure.getMessage());
+        }
     }
 
     static Report debugger(Subject subject) {

@@ -39,8 +39,12 @@ class NoFalseAlarmTest {
             EntryPoint.GENERATED_SCENARIOS);
 
     /** These begin with a failed run, which JAVA_RUNNER shows not to exist. */
-    private static final Set<EntryPoint> NEED_A_CAPSULE =
-            EnumSet.of(EntryPoint.REPLAY, EntryPoint.REPLAY_ALL, EntryPoint.SHRINK, EntryPoint.JAVA_REPLAY);
+    private static final Set<EntryPoint> NEED_A_CAPSULE = EnumSet.of(
+            EntryPoint.REPLAY,
+            EntryPoint.REPLAY_ALL,
+            EntryPoint.SHRINK,
+            EntryPoint.JAVA_REPLAY,
+            EntryPoint.JAVA_REGRESSION_TEST);
 
     enum Environment {
         WAN("network.topology={regions: {names: [us-east-1, ap-southeast-2, sa-east-1]}}", "network.loss=0.02"),

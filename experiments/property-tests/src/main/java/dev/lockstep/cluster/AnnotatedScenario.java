@@ -1,6 +1,5 @@
 package dev.lockstep.cluster;
 
-import dev.lockstep.data.TextFiles;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.lang.reflect.Method;
@@ -37,10 +36,7 @@ final class AnnotatedScenario {
             return ScenarioTree.parse("{}").with(fields).bind();
         }
         if (source.contains(".")) {
-            return ScenarioTree.parse(TextFiles.read("scenario", source))
-                    .readFrom(Path.of(source))
-                    .with(fields)
-                    .bind();
+            return ScenarioTree.read(Path.of(source)).with(fields).bind();
         }
         Scenario scenario = fromMethod(source.isEmpty() ? "scenario" : source, testClass);
         return fields.isEmpty()

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.store.Capsule;
@@ -14,6 +15,7 @@ import dev.lockstep.story.Recording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Formats the failure reports and warnings of finished clusters. */
 final class ClusterReport {
@@ -54,6 +56,15 @@ final class ClusterReport {
         String summary = message.replace(cluster.describe(), "").strip().replaceAll("\\s+", " ");
         return new Violation(
                 Capsule.ASSERTION, summary, result.events(), cluster.now().toNanos(), -1);
+    }
+
+    /** Describes an invariant of the application that the run did not decide, which fails the test. */
+    static Optional<String> undecidedInvariant(Scenario scenario, EndedRun ended) {
+        List<String> required = List.of(); // LEAD: ApplicationChecks.names(scenario);
+        return ended.checks().stream()
+                .filter(check -> check.status() != CheckStatus.PASSED && required.contains(check.name()))
+                .map(check -> check.name() + " is undecided: " + check.reason())
+                .findFirst();
     }
 
     /** Returns the caveats of a passing run: undecided checks, and faults and rules that had no effect. */

@@ -456,7 +456,10 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     /** Ends the run, and returns the error that must fail the test, if any. */
     Optional<AssertionError> failure() {
         if (end().status() != CheckStatus.FAILED) {
-            return rules.unknownKind(run.run().scenario().protocol()).map(this::error);
+            Scenario scenario = run.run().scenario();
+            return rules.unknownKind(scenario.protocol())
+                    .or(() -> ClusterReport.undecidedInvariant(scenario, end()))
+                    .map(this::error);
         }
         InvariantViolation thrown = run.violation();
         Violation violation = end().violations().get(0);

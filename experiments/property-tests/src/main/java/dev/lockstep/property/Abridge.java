@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Shortens the parts of a {@link FailureReport} for the console. */
+/** Shortens the parts of a failure for the console. */
 final class Abridge {
 
     private static final int MAX_MESSAGE_LINES = 5;
@@ -19,23 +19,23 @@ final class Abridge {
     private Abridge() {}
 
     /** Returns the first lines. The last of at most {@code limit} says how many are omitted. */
-    static List<String> head(List<String> lines, int limit) {
+    static List<String> head(List<String> lines, int limit, String whole) {
         return lines.size() <= limit
                 ? lines
-                : Stream.concat(lines.stream().limit(limit - 1L), omitted(lines, limit))
+                : Stream.concat(lines.stream().limit(limit - 1L), omitted(lines, limit, whole))
                         .toList();
     }
 
     /** Returns the last lines. The first of at most {@code limit} says how many are omitted. */
-    static List<String> tail(List<String> lines, int limit) {
+    static List<String> tail(List<String> lines, int limit, String whole) {
         return lines.size() <= limit
                 ? lines
-                : Stream.concat(omitted(lines, limit), lines.stream().skip(lines.size() - limit + 1L))
+                : Stream.concat(omitted(lines, limit, whole), lines.stream().skip(lines.size() - limit + 1L))
                         .toList();
     }
 
-    private static Stream<String> omitted(List<String> lines, int limit) {
-        return Stream.of("         ... " + (lines.size() - limit + 1) + " more lines in the report");
+    private static Stream<String> omitted(List<String> lines, int limit, String whole) {
+        return Stream.of("         ... " + (lines.size() - limit + 1) + " more lines in the " + whole);
     }
 
     static String oneLine(String text) {
@@ -56,12 +56,22 @@ final class Abridge {
             String text = failure instanceof AssertionError ? failure.getMessage() : null;
             abridged = new AssertionError(oneLine(text != null ? text : failure.toString()));
         }
-        abridged.setStackTrace(Arrays.stream(failure.getStackTrace())
-                .filter(frame -> frame.getClassName().equals(testClass.getName())
+        abridged.setStackTrace(usersFrames(failure, testClass.getName()));
+        return abridged;
+    }
+
+    /** Returns the failure, with only the top frames of the user's code left. */
+    static <T extends Throwable> T withUsersFrames(T failure) {
+        failure.setStackTrace(usersFrames(failure, ""));
+        return failure;
+    }
+
+    private static StackTraceElement[] usersFrames(Throwable failure, String testClass) {
+        return Arrays.stream(failure.getStackTrace())
+                .filter(frame -> frame.getClassName().equals(testClass)
                         || !FRAMEWORK.matcher(frame.getClassName()).lookingAt())
                 .limit(MAX_FRAMES)
-                .toArray(StackTraceElement[]::new));
-        return abridged;
+                .toArray(StackTraceElement[]::new);
     }
 
     static int messageLines(Throwable failure) {

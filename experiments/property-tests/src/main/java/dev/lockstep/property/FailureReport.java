@@ -105,8 +105,8 @@ final class FailureReport {
         // Surefire prints the message with the stack trace, and again in its summary
         int failureLines = 2 * Abridge.messageLines(abridged) + abridged.getStackTrace().length;
         int available = MAX_LINES - FRAMEWORK_LINES - failureLines - heading.size() - links.size();
-        List<String> shown = Abridge.head(counterexample, available - Math.min(available / 3, trace.size()));
-        print(Iterables.concat(heading, shown, Abridge.tail(trace, available - shown.size()), links));
+        List<String> shown = Abridge.head(counterexample, available - Math.min(available / 3, trace.size()), "report");
+        print(Iterables.concat(heading, shown, Abridge.tail(trace, available - shown.size(), "report"), links));
         JqwikReportFilter.install();
         return result.mapToFailed(abridged);
     }

@@ -60,13 +60,17 @@ public final class LockstepDomain implements DomainContext {
         @Override
         public Set<Arbitrary<?>> provideFor(TypeUsage target, SubtypeProvider subtypes) {
             Simulated simulated = target.findAnnotation(Simulated.class).orElseGet(Unspecified::simulated);
+            if (!simulated.scenario().isEmpty() && type != Scenario.class) {
+                throw new IllegalArgumentException("scenario=" + simulated.scenario()
+                        + " must annotate a parameter of type Scenario, not " + type.getSimpleName());
+            }
             return Set.of(arbitraries.apply(ScenarioSpace.of(simulated)));
         }
     }
 
     /** Carries the annotation with its default values. */
     @Simulated
-    private static final class Unspecified {
+    static final class Unspecified {
 
         static Simulated simulated() {
             return Unspecified.class.getAnnotation(Simulated.class);

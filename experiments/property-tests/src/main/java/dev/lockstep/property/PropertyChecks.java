@@ -3,30 +3,44 @@ package dev.lockstep.property;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.ConsoleText;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 
 /**
  * Aggregates the checks of a property's runs. jqwik knows only pass and fail, so undecided and skipped checks are
- * printed.
+ * printed. A check of the application that no run decides fails the test.
  */
 final class PropertyChecks {
 
-    private static final ThreadLocal<CheckSummary> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<PropertyChecks> CURRENT = new ThreadLocal<>();
+
+    private final Set<String> required = new TreeSet<>();
+    private CheckSummary summary = CheckSummary.EMPTY;
 
     private PropertyChecks() {}
 
     /** Executes a property and, unless it fails, prints what its runs checked. */
     static PropertyExecutionResult around(String name, PropertyExecutor property) {
-        CURRENT.set(CheckSummary.EMPTY);
+        PropertyChecks checks = new PropertyChecks();
+        CURRENT.set(checks);
         try {
             PropertyExecutionResult result = property.execute();
-            if (result.throwable().isEmpty() && CURRENT.get().runs().total() > 0) {
-                print(name, CURRENT.get());
+            if (result.throwable().isPresent() || checks.summary.runs().total() == 0) {
+                return result;
             }
+            AssertionError undecided = checks.undecided(name).orElse(null);
+            if (undecided != null) {
+                return result.mapToFailed(undecided);
+            }
+            print(name, checks.summary);
             return result;
         } finally {
             CURRENT.remove();
@@ -35,8 +49,8 @@ final class PropertyChecks {
 
     /** Executes a try without counting or printing its checks. */
     static <T> T ignoring(Supplier<T> attempt) {
-        CheckSummary before = CURRENT.get();
-        CURRENT.set(CheckSummary.EMPTY);
+        PropertyChecks before = CURRENT.get();
+        CURRENT.set(new PropertyChecks());
         try {
             return attempt.get();
         } finally {
@@ -48,14 +62,22 @@ final class PropertyChecks {
         }
     }
 
-    /** Counts a run. Outside a property, prints its checks at once if it neither passed nor failed. */
-    static void add(RunResult result) {
-        CheckSummary summary = CURRENT.get();
-        if (summary != null) {
-            CURRENT.set(summary.plus(result.checks()));
-        } else if (result.held() && result.status() != CheckStatus.PASSED) {
-            print(result.scenario() + ", seed " + result.seed(), CheckSummary.of(result.checks()));
+    /** Counts a run. Outside a property, a run that neither passed nor failed is judged and printed at once. */
+    static void add(Scenario scenario, RunResult result) {
+        PropertyChecks checks = Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new);
+        checks.summary = checks.summary.plus(result.checks());
+        checks.required.addAll(CheckedRuns.ofApplication(scenario));
+        if (CURRENT.get() == null && result.held() && result.status() != CheckStatus.PASSED) {
+            String name = result.scenario() + ", seed " + result.seed();
+            checks.undecided(name).ifPresent(failure -> {
+                throw failure;
+            });
+            print(name, checks.summary);
         }
+    }
+
+    private Optional<AssertionError> undecided(String name) {
+        return CheckedRuns.undecided(name + ": ", summary, check -> required.contains(check.name()));
     }
 
     private static void print(String name, CheckSummary summary) {

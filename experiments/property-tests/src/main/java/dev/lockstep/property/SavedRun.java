@@ -1,5 +1,7 @@
 package dev.lockstep.property;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.scenario.ProgressListener;
@@ -7,27 +9,36 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.story.Recording;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /**
- * A run of a failed property, saved as a capsule and a diagram.
+ * A run of a failed test, saved as a capsule and a diagram.
  *
  * @param trace the lines of its causal trace
  * @param links the paths of the files and then the replay command, or the reason why there are none
  */
 record SavedRun(List<String> trace, List<String> links) {
 
+    /** The name of the violation of a run that has too many events. */
+    static final String EVENT_LIMIT = "event-limit";
+
     /** Enough for an overview; the diagram has the full trace. */
     private static final int SENTENCES = 8;
 
+    private static final int MAX_STEP_LINES = 7;
+    private static final int MAX_TRACE_LINES = 14;
+
     /**
-     * Repeats a run and saves it, with the failure of the property if no check fails.
+     * Repeats a run of a property and saves it, with the failure of the property if no check fails.
      *
      * @param isCutShort whether to say how shrinking can be continued
      */
@@ -35,18 +46,11 @@ record SavedRun(List<String> trace, List<String> links) {
         Run run = Runner.prepare(tried.scenario(), tried.seed());
         RunResult result = run.execute(ProgressListener.NONE);
         if (result.held() && failure instanceof ViolationError) {
-            return unsaved(
-                    "no check failed when the same scenario and seed ran again," + " so the run is nondeterministic");
+            return unsaved("no check failed when the same scenario and seed ran again, so the run is nondeterministic");
         }
         Capsule capsule = result.held() ? Capsule.ofAssertion(run, result, text(failure)) : Capsule.of(run, result);
-        try {
-            Path file = capsule.write(directory, qualifier);
-            Path diagram = file.resolveSibling(file.getFileName().toString().replaceFirst("\\.json$", "") + ".html");
-            Recording recording = Recording.of(capsule, ProgressListener.NONE);
-            recording.write(diagram, Recording.USUAL_EVENTS);
-            String protocol = tried.scenario().protocol();
-            List<String> links = new ArrayList<>(List.of(
-                    "capsule  " + file, "picture  " + diagram, "replay   " + command("replay", file, protocol)));
+        return of(capsule, directory, qualifier, (links, file) -> {
+            links.add("replay   " + command("replay", file, capsule));
             if (isCutShort) {
                 // only the test can evaluate its own assertion
                 links.add(
@@ -54,12 +58,64 @@ record SavedRun(List<String> trace, List<String> links) {
                         "continue "
                                 + (capsule.showsAssertion()
                                         ? "with @Property(shrinking = ShrinkingMode.FULL)"
-                                        : command("shrink", file, protocol)));
+                                        : command("shrink", file, capsule)));
             }
+        });
+    }
+
+    /** Saves a capsule for a test that is not a property, with the line of Java that replays it. */
+    static SavedRun of(Capsule capsule, Path directory, String qualifier) {
+        return of(capsule, directory, qualifier, (links, file) -> {
+            Path project = Path.of("").toAbsolutePath();
+            String path = (file.startsWith(project) ? project.relativize(file) : file).toString();
+            // a JSON string is also a Java literal
+            TextNode literal = TextNode.valueOf(path.replace(File.separatorChar, '/'));
+            links.add("replay   Simulations.replay(Path.of(" + literal + "));");
+            if (CommandForm.current().isAvailable()) {
+                links.add("or       " + command("replay", file, capsule));
+            }
+        });
+    }
+
+    private static SavedRun of(
+            Capsule capsule, Path directory, String qualifier, BiConsumer<List<String>, Path> addCommands) {
+        try {
+            Path file = capsule.write(directory, qualifier);
+            Recording recording = Recording.of(capsule, ProgressListener.NONE);
+            List<String> links =
+                    new ArrayList<>(List.of("capsule  " + file, "picture  " + recording.writeBeside(file)));
+            addCommands.accept(links, file);
             return new SavedRun(recording.story(SENTENCES).text().lines().toList(), links);
         } catch (InvalidInputException e) {
             return unsaved(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Throws an {@link AssertionError} that explains the violation of this run's capsule, unless it says nothing about
+     * the system.
+     *
+     * @return the exception to throw instead
+     */
+    NoVerdictException fail(Capsule capsule, List<String> notes) {
+        Violation violation = capsule.violation();
+        List<String> steps = ViolationError.steps(capsule.resolvedScenario());
+        List<String> lines = new ArrayList<>(List.of(Abridge.oneLine(violation.text())));
+        lines.addAll(notes);
+        lines.add(steps.isEmpty() ? "faults   none" : "faults");
+        Abridge.head(steps.stream().map(step -> "  " + Abridge.oneLine(step)).toList(), MAX_STEP_LINES, "capsule")
+                .forEach(lines::add);
+        lines.add("trace");
+        // the sentences are the end of the trace, and the last one may continue with a long log
+        Abridge.head(trace, MAX_TRACE_LINES, "picture").forEach(line -> lines.add("  " + line));
+        lines.addAll(links);
+        String message = String.join("\n", lines);
+        String cause = switch (violation.invariant()) {
+            case FailedCode.OBSERVER -> "a check threw an exception";
+            case EVENT_LIMIT -> "a run reached the event limit";
+            default -> throw Abridge.withUsersFrames(new AssertionError(message));
+        };
+        return Abridge.withUsersFrames(new NoVerdictException(cause + ", so the system has no verdict\n" + message));
     }
 
     /** Returns the failure message on one line. Assertion messages often span several. */
@@ -74,8 +130,9 @@ record SavedRun(List<String> trace, List<String> links) {
         return new SavedRun(List.of(), List.of("no capsule: " + reason));
     }
 
-    private static String command(String name, Path capsule, String protocol) {
+    private static String command(String name, Path file, Capsule capsule) {
         return CommandForm.forProtocol(
-                Protocols.named(protocol).getClass(), List.of(name, CommandForm.operand(capsule.toString())));
+                Protocols.named(capsule.resolvedScenario().protocol()).getClass(),
+                List.of(name, CommandForm.operand(file.toString())));
     }
 }

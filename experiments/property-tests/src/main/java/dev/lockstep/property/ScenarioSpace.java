@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param linearizability whether linearizability is checked
  * @param liveness whether runs end with the recovery phase and checks of exploration
  * @param set the fixed scenario fields, each as {@code path=value}
+ * @param file the scenario of a file, without its faults; null if the space is that of a protocol
  */
 record ScenarioSpace(
         @Nullable Protocol<?> protocol,
@@ -72,7 +73,8 @@ record ScenarioSpace(
         @Nullable Duration recovery,
         boolean linearizability,
         boolean liveness,
-        List<String> set) {
+        List<String> set,
+        @Nullable Scenario file) {
 
     /** The fraction of tries that are short runs. The others are excerpts of long runs, which have bursts. */
     private static final double SHORT_RUNS = 0.75;
@@ -90,7 +92,7 @@ record ScenarioSpace(
         if (sizes.isEmpty() || sizes.get(0) < 1) {
             throw new IllegalArgumentException("nodes=" + sizes + " must list cluster sizes of at least 1");
         }
-        if (clients < 1) {
+        if (clients < 1 && file == null) {
             throw new IllegalArgumentException("clients=" + clients + " must be at least 1");
         }
         if (faults < 0) {
@@ -125,11 +127,18 @@ record ScenarioSpace(
      * @throws IllegalArgumentException if the protocol is unknown or an attribute is invalid
      */
     static ScenarioSpace of(Simulated simulated) {
+        SimulatedFile file = simulated.scenario().isEmpty() ? null : SimulatedFile.of(simulated);
+        Scenario given = file == null ? null : file.scenario();
+        String protocol = given == null ? simulated.protocol() : given.protocol();
         return new ScenarioSpace(
-                simulated.protocol().isEmpty() ? null : Protocols.named(simulated.protocol()),
-                Arrays.stream(simulated.nodes()).sorted().boxed().toList(),
-                simulated.clients(),
-                duration("duration", simulated.duration()),
+                protocol.isEmpty() ? null : Protocols.named(protocol),
+                given == null
+                        ? Arrays.stream(simulated.nodes()).sorted().boxed().toList()
+                        : List.of(given.nodes()),
+                given == null ? simulated.clients() : given.clients(),
+                file != null && file.setsDuration()
+                        ? file.scenario().duration()
+                        : duration("duration", simulated.duration()),
                 simulated.faults(),
                 simulated.actions(),
                 List.of(simulated.kinds()),
@@ -137,7 +146,8 @@ record ScenarioSpace(
                 simulated.recovery().isEmpty() ? null : duration("recovery", simulated.recovery()),
                 simulated.linearizability(),
                 simulated.liveness(),
-                List.of(simulated.set()));
+                file == null ? List.of(simulated.set()) : file.fixedFields(),
+                given);
     }
 
     Arbitrary<Cluster> clusters() {
@@ -238,7 +248,8 @@ record ScenarioSpace(
      */
     private List<Scenario> edges(Scenario simplest) {
         List<Scenario> edges = new ArrayList<>(List.of(simplest));
-        if (faults >= simplest.nodes()) {
+        // extreme faults may be outside the fault model of a file
+        if (faults >= simplest.nodes() && file == null) {
             List<String> roles = simplest.deployment().roles().names();
             NodeTarget first = roles.isEmpty() ? NodeTarget.node(0) : NodeTarget.role(roles.get(0));
             EdgeCasePlans.of(kinds, simplest.nodes(), first)
@@ -253,7 +264,7 @@ record ScenarioSpace(
     }
 
     private Cluster cluster(Random random) {
-        return new Cluster(sizes.get(random.nextInt(sizes.size())), 1 + random.nextInt(clients));
+        return new Cluster(sizes.get(random.nextInt(sizes.size())), clients == 0 ? 0 : 1 + random.nextInt(clients));
     }
 
     private boolean isShortRun(Random random) {
@@ -305,6 +316,9 @@ record ScenarioSpace(
 
     /** Returns a baseline scenario: default network, simple workload and no faults. */
     private Scenario baseline(Cluster cluster) {
+        if (file != null) {
+            return file.toBuilder().checks(checks()).duration(duration).build();
+        }
         if (protocol == null) {
             throw new IllegalArgumentException("a scenario needs a protocol: @ForAll @Simulated(protocol = \"...\")"
                     + " Scenario scenario, with one of: " + Protocols.names());
@@ -322,9 +336,11 @@ record ScenarioSpace(
 
     /** Generated faults may stall a correct cluster, so in a run that outlasts the default watchdog a stall is only undecided. */
     private Checks checks() {
-        Checks checks = Checks.defaults();
+        Checks checks = file == null ? Checks.defaults() : file.checks();
         Duration watchdog = checks.watchdog();
-        checks = watchdog != null && watchdog.compareTo(duration) < 0 ? checks.withWatchdog(duration) : checks;
+        checks = watchdog != null && !checks.hasSetWatchdog() && watchdog.compareTo(duration) < 0
+                ? checks.withWatchdog(duration)
+                : checks;
         checks = recovery == null ? checks : checks.withRecovery(recovery);
         return linearizability ? checks.withLinearizability() : checks;
     }

@@ -10,12 +10,19 @@ import java.lang.annotation.Target;
 /**
  * Constrains the scenarios generated for a property. Annotate a {@code @ForAll} parameter of type {@code Scenario},
  * {@code FaultPlan}, {@code NetworkConfig}, {@code Workload} or {@code Cluster}. A {@code Scenario} parameter requires
- * this annotation, because it names the protocol.
+ * this annotation, because it names the protocol or a scenario file.
  */
 @Documented
 @Target({ElementType.PARAMETER, ElementType.TYPE_USE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Simulated {
+
+    /**
+     * A scenario file, relative to the working directory, instead of {@link #protocol}, {@link #nodes} and {@link #clients}.
+     * Its size and checks apply to every run, as do the options, network, costs, disk and duration that it sets. Its faults
+     * and workload are replaced by generated ones. Applies only to {@code Scenario} parameters.
+     */
+    String scenario() default "";
 
     /** The name of the protocol. Its options are generated too, and faults may target its roles. */
     String protocol() default "";

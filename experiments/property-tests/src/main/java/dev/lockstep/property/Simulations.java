@@ -1,8 +1,10 @@
 package dev.lockstep.property;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import java.nio.file.Path;
 import net.jqwik.api.statistics.Statistics;
 
 /** Runs scenarios in tests. */
@@ -13,7 +15,8 @@ public final class Simulations {
     /**
      * Runs a scenario in virtual time and returns the result for further assertions. If a later assertion of the
      * property fails, the run is saved for replay too. An undecided check is printed, and fails the run only if the
-     * scenario requires it: see {@link RunResult#checks}.
+     * scenario requires it: see {@link RunResult#checks}. An undecided invariant of the application fails the test, unless another
+     * run of the same property decides it.
      *
      * @param seed determines every random choice of the run
      * @throws ViolationError if a check of the scenario failed
@@ -21,11 +24,23 @@ public final class Simulations {
     public static RunResult check(Scenario scenario, long seed) {
         TriedRuns.add(scenario, seed);
         RunResult result = Runner.run(scenario, seed);
-        PropertyChecks.add(result);
+        PropertyChecks.add(scenario, result);
         if (!result.held()) {
             throw new ViolationError(scenario, seed, result.violations().get(0));
         }
         return result;
+    }
+
+    /**
+     * Replays a capsule as a regression test, like {@code lockstep replay}. Once the bug is fixed, the run differs from the
+     * recorded one, and passes if the check that had failed now passes.
+     *
+     * @throws AssertionError if a check fails, or if the check that had failed is undecided or does not run
+     * @throws NoVerdictException if a check threw an exception, or the run reached the event limit
+     * @throws InvalidInputException if the file is not the capsule of a failed check, or needs another JDK
+     */
+    public static RunResult replay(Path capsule) {
+        return new SavedFailure(capsule).replay();
     }
 
     /**

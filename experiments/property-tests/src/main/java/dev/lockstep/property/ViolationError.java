@@ -39,7 +39,7 @@ public final class ViolationError extends AssertionError {
         return new ViolationError(Abridge.oneLine(violation.text()) + under, scenario, seed, violation);
     }
 
-    private static List<String> steps(Scenario scenario) {
+    static List<String> steps(Scenario scenario) {
         return Stream.concat(
                         scenario.faults().faults().stream().map(Fault::text),
                         scenario.administration().stream()

@@ -15,6 +15,8 @@
  *
  * <p>A failure writes a capsule (a reproduction file). The last line of output is the command that replays it.
  *
+ * <p>{@link dev.lockstep.property.Exploration} and {@link dev.lockstep.property.Simulations#replay} work without jqwik.
+ *
  * <p>Its types are for users.
  */
 @NullMarked

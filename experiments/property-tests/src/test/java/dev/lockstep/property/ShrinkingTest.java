@@ -53,7 +53,8 @@ class ShrinkingTest {
             Duration.ofSeconds(8),
             false,
             false,
-            List.of());
+            List.of(),
+            null);
 
     private static final Arbitrary<Scenario> SCENARIOS = SPACE.scenarios();
 
@@ -71,7 +72,8 @@ class ShrinkingTest {
                 null,
                 false,
                 false,
-                List.of("options.extensions.userEvents.enabled=true"));
+                List.of("options.extensions.userEvents.enabled=true"),
+                null);
 
         assertThat(OperationKinds.usedBy(draw(space.scenarios(), seed).value().workload()))
                 .isNotEmpty()

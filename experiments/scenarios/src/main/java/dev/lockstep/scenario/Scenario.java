@@ -33,6 +33,7 @@ import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Routing;
 import dev.lockstep.workload.Workload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -338,6 +339,14 @@ public record Scenario(
      */
     public static Scenario fromYaml(String text) {
         return ScenarioTree.parse(text).bind();
+    }
+
+    /**
+     * Like {@link #fromYaml}, for a file. Its relative paths, such as jars and included files, are searched next to it
+     * first.
+     */
+    public static Scenario fromFile(Path file) {
+        return ScenarioTree.read(file).bind();
     }
 
     /** Returns the scenario as YAML that {@link #fromYaml} accepts, with the defaults written out. */

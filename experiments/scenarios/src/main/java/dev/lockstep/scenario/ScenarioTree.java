@@ -8,6 +8,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.RelativeFiles;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.data.TextFiles;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.Presets;
@@ -66,6 +67,20 @@ public final class ScenarioTree {
      */
     public static ScenarioTree parse(String text) {
         return of(LockstepMapper.yaml().readTree(text));
+    }
+
+    /**
+     * Reads a YAML or JSON file. The files that it names are searched next to it first.
+     *
+     * @throws InvalidInputException if the file is missing or malformed
+     */
+    public static ScenarioTree read(Path file) {
+        String text = TextFiles.read("scenario", file.toString());
+        try {
+            return parse(text).readFrom(file);
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException(file + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns the tree of a scenario, with every field written out. */

@@ -287,6 +287,11 @@ public final class CommandForm {
                 : command(List.of(arguments.split(" ")));
     }
 
+    /** Returns whether the command is known to work here. Otherwise it needs a launcher that may not be installed. */
+    public boolean isAvailable() {
+        return kind != Kind.LAUNCHER;
+    }
+
     /** Returns whether Maven has put {@link #PROTOCOL_JAR} on the class path, as Lockstep's own POM does. */
     public boolean loadsProtocolJar() {
         return kind == Kind.CHECKOUT_MAVEN;

@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.io.MoreFiles;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.groups.GroupIds;
@@ -354,6 +355,14 @@ public final class Recording {
      */
     public void write(Path file, int events) {
         RunFormat.of(file).write(this, events, file);
+    }
+
+    /** Writes the page of the run next to its capsule, and returns the page's path. */
+    @Internal
+    public Path writeBeside(Path capsule) {
+        Path page = capsule.resolveSibling(MoreFiles.getNameWithoutExtension(capsule) + ".html");
+        write(page, USUAL_EVENTS);
+        return page;
     }
 
     /** Returns the entities that the violation involves. */

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import com.google.common.io.MoreFiles;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
@@ -127,11 +126,10 @@ final class FailureArtifacts {
         if (isStopped) {
             return new Beside(files.scenario(), files.test(), null, null);
         }
-        Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
         try {
             return OrderedExecutor.callUnless(() -> isStopped, () -> {
                 Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
-                recording.write(picture, Recording.USUAL_EVENTS);
+                Path picture = recording.writeBeside(file);
                 return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
             });
         } catch (InvalidInputException | CancellationException e) {

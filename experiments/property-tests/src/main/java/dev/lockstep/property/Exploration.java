@@ -1,0 +1,214 @@
+package dev.lockstep.property;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.explore.Finding;
+import dev.lockstep.explore.Hunt;
+import dev.lockstep.explore.HuntListener;
+import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.Hunter;
+import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.Trail;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.shrink.NotReproducedException;
+import dev.lockstep.shrink.ShrinkLimits;
+import dev.lockstep.shrink.Shrinker;
+import dev.lockstep.shrink.Shrunk;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.store.ConsoleText;
+import dev.lockstep.sweep.Seeds;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches a scenario for bugs from a test, with the runs of {@code lockstep explore}. It needs no test framework.
+ *
+ * <pre>{@code
+ * Exploration.of(Path.of("scenario.yaml")).runs(300).check();
+ * }</pre>
+ *
+ * <p>The methods that configure an exploration change it and return it. Its outcome depends neither on the number of
+ * jobs nor on the speed of the machine.
+ */
+public final class Exploration {
+
+    private static final int DEFAULT_RUNS = 100;
+
+    /** Shrinking may repeat the events of the failed run until it has spent this many, within the limits on its runs. */
+    private static final long SHRINKING_EVENTS = 20_000_000;
+
+    private static final int MIN_SHRINKING_RUNS = 100;
+    private static final int MAX_SHRINKING_RUNS = 1_000;
+
+    /** A run of whole servers takes up to seconds, so after this many, shrinking continues only to remove faults. */
+    private static final int EXPENSIVE_SHRINKING_RUNS = 16;
+
+    private final GivenSystem system;
+    private final List<String> assignments = new ArrayList<>();
+    private final List<Class<? extends Invariant>> invariants = new ArrayList<>();
+    private int runs = DEFAULT_RUNS;
+    private long firstSeed = 1;
+    private @Nullable Integer jobs;
+    private Path directory = Capsule.defaultDirectory();
+
+    private Exploration(GivenSystem system) {
+        this.system = system;
+    }
+
+    /**
+     * Explores a scenario file. The size, options, network, costs and disk that it sets are the same in every run.
+     *
+     * @throws dev.lockstep.data.InvalidInputException if the file cannot be read
+     */
+    public static Exploration of(Path scenarioFile) {
+        return new Exploration(GivenSystem.of(scenarioFile));
+    }
+
+    /** Explores a scenario like a file that sets its numbers of nodes and clients, and every field that is not at its default. */
+    public static Exploration of(Scenario scenario) {
+        return new Exploration(GivenSystem.of(scenario));
+    }
+
+    /** Sets the number of runs, by default 100. */
+    public Exploration runs(int count) {
+        runs = requirePositive("runs", count);
+        return this;
+    }
+
+    /** Sets the seed of the first run, by default 1. The other runs have the following seeds. */
+    public Exploration firstSeed(long seed) {
+        firstSeed = seed;
+        return this;
+    }
+
+    /** Sets the number of parallel runs. The default is one per core, but 1 for whole servers, which each job loads again. */
+    public Exploration jobs(int count) {
+        jobs = requirePositive("jobs", count);
+        return this;
+    }
+
+    /** Pins fields in all runs, each as {@code path=value} in the syntax of {@code --set}. */
+    public Exploration set(String... fields) {
+        assignments.addAll(List.of(fields));
+        return this;
+    }
+
+    /** Adds an invariant to the checks of the scenario. */
+    public Exploration invariant(Class<? extends Invariant> type) {
+        invariants.add(type);
+        return this;
+    }
+
+    /**
+     * Sets the directory for the capsule and the page of a failure. The default is the system property
+     * {@code lockstep.capsules}, or else {@code target/lockstep-capsules}.
+     */
+    public Exploration saveTo(Path output) {
+        directory = output.toAbsolutePath().normalize();
+        return this;
+    }
+
+    /**
+     * Executes the runs up to the first that fails, and shrinks and saves that one. If none fails, prints and returns
+     * what was checked.
+     *
+     * @throws AssertionError if a check failed, nothing was checked, or a check was not decided in any run
+     * @throws NoVerdictException if a check threw an exception, or a run reached the event limit
+     * @throws dev.lockstep.data.InvalidInputException if the scenario is invalid
+     */
+    public CheckSummary check() {
+        Scenario scenario = scenario();
+        boolean isExpensive = scenario.deployment().capabilities().isExpensive();
+        int workers = Objects.requireNonNullElse(
+                jobs, isExpensive ? 1 : Runtime.getRuntime().availableProcessors());
+        Seeds seeds = Seeds.range(firstSeed, Math.addExact(firstSeed, runs - 1));
+        Hunt hunt = new UntilFailure(new HuntPlan(
+                        scenario,
+                        system.pins(assignments),
+                        StrategyName.GUIDED,
+                        seeds,
+                        null,
+                        HuntPlan.USUAL_DEPTH,
+                        0,
+                        workers))
+                .hunter.run();
+        if (!hunt.findings().isEmpty()) {
+            throw failure(hunt.findings().get(0), isExpensive, workers);
+        }
+        CheckedRuns checked = new CheckedRuns(scenario, hunt.checks());
+        checked.requireDecided();
+        checked.lines().forEach(ConsoleText.standardOutput()::println);
+        // LEAD: print the line that says what the fault model of `scenario` excluded here
+        return hunt.checks();
+    }
+
+    private Scenario scenario() {
+        Scenario scenario = system.scenario(assignments);
+        for (Class<? extends Invariant> type : invariants) {
+            // LEAD: scenario = scenario.toBuilder().checks(scenario.checks().withInvariant(type)).build();
+            throw new UnsupportedOperationException(type.getName());
+        }
+        return scenario;
+    }
+
+    private RuntimeException failure(Finding finding, boolean isExpensive, int workers) {
+        String found = String.format(Locale.ROOT, "found    in run %,d of %,d", finding.runs(), runs);
+        Capsule capsule = finding.capsule();
+        try {
+            Shrunk shrunk = shrink(capsule, isExpensive, workers);
+            capsule = shrunk.capsule();
+            found += String.format(
+                    Locale.ROOT,
+                    "; %,d more runs left %d of its %,d faults and actions",
+                    shrunk.runs(),
+                    shrunk.steps(),
+                    shrunk.stepsBefore());
+        } catch (NotReproducedException e) {
+            found += "; it may be nondeterministic: " + e.getMessage();
+        }
+        return SavedRun.of(capsule, directory, "").fail(capsule, List.of(found));
+    }
+
+    private static Shrunk shrink(Capsule capsule, boolean isExpensive, int workers) {
+        long affordable = SHRINKING_EVENTS / Math.max(1, capsule.violation().event());
+        int mostRuns = isExpensive
+                ? MIN_SHRINKING_RUNS
+                : (int) Math.max(MIN_SHRINKING_RUNS, Math.min(MAX_SHRINKING_RUNS, affordable));
+        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, Duration.ofDays(1), workers));
+        return shrinker.shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), (tried, steps) -> {
+            if (isExpensive && tried >= EXPENSIVE_SHRINKING_RUNS && steps <= Shrinker.READABLE_STEPS) {
+                shrinker.stop();
+            }
+        });
+    }
+
+    private static int requirePositive(String name, int value) {
+        if (value < 1) {
+            throw new IllegalArgumentException(name + "=" + value + " must be at least 1");
+        }
+        return value;
+    }
+
+    /** Stops an exploration, with its runs in flight, at the first failure in seed order. */
+    private static final class UntilFailure implements HuntListener {
+
+        private final Hunter hunter;
+
+        UntilFailure(HuntPlan plan) {
+            hunter = Hunter.of(plan, Trail.NONE, this);
+        }
+
+        @Override
+        public void ran(Hunt soFar) {}
+
+        @Override
+        public void found(Finding finding) {
+            hunter.stop();
+        }
+    }
+}

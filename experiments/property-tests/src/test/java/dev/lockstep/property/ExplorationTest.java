@@ -1,0 +1,97 @@
+package dev.lockstep.property;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExplorationTest {
+
+    @TempDir
+    private Path directory;
+
+    private Path file;
+
+    @BeforeEach
+    void writeScenario() throws IOException {
+        file = Files.writeString(
+                directory.resolve("echo.yaml"),
+                "{name: small, protocol: echo, nodes: 3, clients: 1, options: {breakAfter: 0, throwAfter: 0}}");
+    }
+
+    private Exploration exploration(String... fields) {
+        return Exploration.of(file).runs(3).set(fields).saveTo(directory);
+    }
+
+    @Test
+    void aCorrectSystemPassesEveryRun() {
+        assertThat(exploration("options.breakAfter=1000000").check().runs().total())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aFailureIsShrunkAndExplainedAlikeForAnyNumberOfJobs() {
+        Throwable failure = catchThrowable(exploration("options.breakAfter=3").jobs(1)::check);
+
+        assertThat(failure)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("violation of ")
+                .hasMessageContainingAll("in run 1 of 3", "faults   none", "Simulations.replay(Path.of(\"");
+        assertThat(failure.getMessage().lines()).hasSizeLessThan(30);
+        assertThat(directory).isDirectoryContaining("glob:**.html").isDirectoryContaining("glob:**.json");
+        assertThatThrownBy(exploration("options.breakAfter=3").jobs(3)::check).hasMessage(failure.getMessage());
+    }
+
+    @Test
+    void theEventLimitIsNotAFailureOfTheSystem() {
+        assertThatThrownBy(exploration("eventLimit=5")::check)
+                .isInstanceOf(NoVerdictException.class)
+                .hasMessageStartingWith("a run reached the event limit");
+    }
+
+    @Test
+    void anExplorationFailsIfItChecksNothingOrNotWhatItWasAskedTo() {
+        CheckSummary idle = CheckSummary.of(List.of(CheckResult.uncounted("progress", CheckStatus.NOT_RUN, "")));
+
+        assertThatThrownBy(new CheckedRuns(Scenario.fromFile(file), idle)::requireDecided)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("small, 1 run: nothing was checked");
+        assertThatThrownBy(exploration("clients=0", "checks.recovery=5s").runs(1)::check)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("small, 1 run: no run decided recovery");
+    }
+
+    @Test
+    void aCheckThatNoRunDecidesFailsAndOneThatFewDecideIsNoted() {
+        Scenario scenario = Scenario.fromFile(file);
+        CheckResult other = CheckResult.uncounted("other", CheckStatus.PASSED, "");
+        List<CheckResult> undecided = List.of(other, CheckResult.uncounted("lock", CheckStatus.UNDECIDED, "no event"));
+        CheckSummary never = CheckSummary.of(undecided).plus(undecided);
+        CheckedRuns once =
+                new CheckedRuns(scenario, never.plus(List.of(CheckResult.uncounted("lock", CheckStatus.PASSED, ""))));
+
+        assertThatThrownBy(new CheckedRuns(scenario, never)::requireDecided)
+                .hasMessageContaining("no run decided lock");
+        once.requireDecided();
+        assertThat(once.lines()).contains("note: most runs did not decide lock: no event");
+    }
+
+    @Test
+    void aScenarioValuePinsItsSizeAndWhatIsNotADefault() {
+        Scenario scenario = Scenario.fromYaml("{protocol: echo, options: {breakAfter: 7}}");
+
+        assertThat(GivenSystem.of(scenario).pins(List.of()).assignments())
+                .containsExactly("nodes=" + scenario.nodes(), "clients=" + scenario.clients(), "options.breakAfter=7");
+    }
+}
