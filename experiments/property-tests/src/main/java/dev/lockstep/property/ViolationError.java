@@ -38,7 +38,7 @@ public final class ViolationError extends AssertionError {
         return new ViolationError(Abridge.oneLine(violation.text()) + under, scenario, seed, violation);
     }
 
-    private static List<String> steps(Scenario scenario) {
+    static List<String> steps(Scenario scenario) {
         return Stream.concat(
                         scenario.faults().faults().stream().map(fault -> fault.text(scenario.cluster())),
                         scenario.administration().stream()
