@@ -1,5 +1,6 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.scenario.CheckResult;
@@ -60,7 +61,7 @@ final class ClusterReport {
 
     /** Describes an invariant of the application that the run did not decide, which fails the test. */
     static Optional<String> undecidedInvariant(Scenario scenario, EndedRun ended) {
-        List<String> required = List.of(); // LEAD: ApplicationChecks.names(scenario);
+        List<String> required = ApplicationChecks.names(scenario);
         return ended.checks().stream()
                 .filter(check -> check.status() != CheckStatus.PASSED && required.contains(check.name()))
                 .map(check -> check.name() + " is undecided: " + check.reason())

@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.scenario.CheckSummary;
@@ -47,10 +48,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .toList();
     }
 
-    /** Returns the names of the checks of an application, which fail a test if they are never decided. */
-    static List<String> ofApplication(Scenario scenario) {
-        return List.of(); // LEAD: return ApplicationChecks.names(scenario);
-    }
+    
 
     /** Returns the failure of a test in which one of the required checks passed in no run. */
     static Optional<AssertionError> undecided(String title, CheckSummary summary, Predicate<Total> isRequired) {
@@ -75,7 +73,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
             case Recovery.NAME -> asked.recovery() != null;
             case LinearizableClients.NAME ->
                 asked.linearizability() || check.runs().undecided() > 0;
-            default -> check.runs().undecided() > 0 || ofApplication(scenario).contains(check.name());
+            default -> check.runs().undecided() > 0 || ApplicationChecks.names(scenario).contains(check.name());
         };
     }
 

@@ -150,8 +150,7 @@ public final class Exploration {
     private Scenario scenario() {
         Scenario scenario = system.scenario(assignments);
         for (Class<? extends Invariant> type : invariants) {
-            // LEAD: scenario = scenario.toBuilder().checks(scenario.checks().withInvariant(type)).build();
-            throw new UnsupportedOperationException(type.getName());
+            scenario = scenario.toBuilder().checks(scenario.checks().withInvariant(type)).build();
         }
         return scenario;
     }

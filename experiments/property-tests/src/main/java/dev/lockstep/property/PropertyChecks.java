@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
@@ -66,7 +67,7 @@ final class PropertyChecks {
     static void add(Scenario scenario, RunResult result) {
         PropertyChecks checks = Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new);
         checks.summary = checks.summary.plus(result.checks());
-        checks.required.addAll(CheckedRuns.ofApplication(scenario));
+        checks.required.addAll(ApplicationChecks.names(scenario));
         if (CURRENT.get() == null && result.held() && result.status() != CheckStatus.PASSED) {
             String name = result.scenario() + ", seed " + result.seed();
             checks.undecided(name).ifPresent(failure -> {

@@ -70,9 +70,10 @@ public final class SchemaGenerator {
 
     /** Adds what {@link KindExpansion} removes. */
     private static void allowKinds(ObjectNode definitions) {
-        ObjectNode nodes = definitions.withObject("/NodeOverride/properties/nodes");
-        nodes.putArray("type").add("array").add("string");
-        nodes.putObject("items").putArray("type").add("integer").add("string");
+        ObjectNode override = definitions.withObject("/NodeOverride/properties");
+ObjectNode nodes = override.withObjectProperty("nodes");
+nodes.set("items", orName(nodes.get("items")));
+override.set("nodes", orName(nodes));
         if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
             kind.putObject(KindExpansion.INCLUDE).put("type", "string");
         }

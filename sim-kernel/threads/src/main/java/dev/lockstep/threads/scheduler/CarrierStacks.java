@@ -107,7 +107,7 @@ final class CarrierStacks implements Stacks, DelegatedCpu.Handoff {
         Thread next = thread == null ? host : (Thread) thread.stack;
         if (thread != null && next instanceof Carrier carrier && DebugAgent.isLoaded()) {
             // debuggers show only the carrier, and the nodes share their classes
-            carrier.setName("node " + thread.incarnation.node() + ": " + thread.getName());
+            carrier.setName(thread.incarnation.name() + ": " + thread.getName());
         }
         baton = next;
         if (next != Thread.currentThread()) {
