@@ -29,5 +29,6 @@ options:
 network: {ordering: DATAGRAM}
 workload: {closedLoop: {start: 12s, thinkTime: 250ms, operations: {keys: {count: 3}, writes: {put: 0, append: 1}}}}
 duration: 30s
+faultModel: {inMemory: [replicas]}
 faults:
   - kill: {node: 2, at: 16s, restartAfter: 5s}

@@ -31,5 +31,7 @@ options:
 network: {ordering: DATAGRAM}
 workload: {closedLoop: {start: 16s, thinkTime: 250ms, operations: {keys: {count: 3}, writes: {put: 0, append: 1}}}}
 duration: 50s
+# A CP member has no disk here, and does not rejoin its group after a restart.
+faultModel: {inMemory: [replicas], except: [crash, kill, stop, reboot]}
 faults:
   - partition: {at: 20s, lasts: 12s, groups: [[0, 3], [1, 2, 4]]}

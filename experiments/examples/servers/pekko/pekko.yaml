@@ -18,12 +18,17 @@ options:
         remote.artery.canonical.port = 7355
         cluster.seed-nodes = [$["pekko://store@${each.host}:7355"]]
         cluster.downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider
+        coordinated-shutdown.exit-jvm = on
       }
   client: {className: org.example.servers.PekkoStore, timeout: 3s, bound: true}
 checks: {linearizability: false}
 network: {ordering: DATAGRAM}
 workload: {closedLoop: {start: 10s, thinkTime: 250ms, operations: {keys: {count: 3}, writes: {put: 0, append: 1}}}}
 duration: 35s
+faultModel:
+  inMemory: [replicas]
+  # The split-brain resolver ends the members on the smaller side of a partition.
+  exits: [{log: 'SBR is downing|Shutting down myself', restartAfter: 2s}]
 faults:
   - isolate: {node: 2, at: 14s, lasts: 4s}
   - kill: {node: 2, at: 17s, restartAfter: 2s}

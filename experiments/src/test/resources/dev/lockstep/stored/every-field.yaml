@@ -24,6 +24,19 @@ memory:
   memory: {limit: 1MiB, restartAfter: 100ms}
   overrides: [{nodes: [1], memory: {limit: 16KiB}}]
   checks: {leaks: true}
+fault-model:
+  protocol: raft
+  duration: 8s
+  workload: {openLoop: {rate: 20, stop: 5s}}
+  randomFaults: {from: 1s, healAt: 4s}
+  faultModel:
+    faults: [pause, kill, partition, clock]
+    except: [kill]
+    nodes: [replicas]
+    maxDown: {replicas: 1}
+    inMemory: [clients]
+    exits: [{nodes: [0], status: 0, log: done, restartAfter: 1s}]
+    clockDrift: 0.01
 disk-faults:
   protocol: raft
   preload: {records: 10}

@@ -3,6 +3,7 @@ package dev.lockstep.kernel;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProcessExit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -46,16 +47,17 @@ final class NodeFailureHandler {
             throw observers.firstFailure().recordAndThrow(failure);
         }
         var violation = FailedCode.ofNode(node, names.apply(node), activity, failure);
-        if (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure)) {
+        if (!ProcessExit.isIntended(failure) && (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure))) {
             throw observers.firstFailure().recordAndThrow(observers.at(violation, nowNanos, node));
         }
         observers.publish(nowNanos, node, new NodeLifecycle.Failed(violation.detail()));
     }
 
     /** Schedules the restart of a node that crashed after a failure, if the policy has one. */
-    void crashed(int node, long nowNanos) {
-        if (restartAfterNanos < Long.MAX_VALUE - nowNanos) {
-            agenda.add(nowNanos + restartAfterNanos, Agenda.RESTART, node);
+    void crashed(int node, Throwable failure, long nowNanos) {
+        long downtimeNanos = ProcessExit.downtimeNanos(failure, restartAfterNanos);
+        if (downtimeNanos < Long.MAX_VALUE - nowNanos) {
+            agenda.add(nowNanos + downtimeNanos, Agenda.RESTART, node);
         }
     }
 }

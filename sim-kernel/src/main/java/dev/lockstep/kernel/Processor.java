@@ -435,7 +435,7 @@ final class Processor {
         callback.end();
         occupySharedCore(node, nowNanos);
         kill(node, nowNanos);
-        failureHandler.crashed(node, nowNanos);
+        failureHandler.crashed(node, failure, nowNanos);
     }
 
     /** Ends a callback. Its messages depart immediately if it took no time, and otherwise at its completion. */

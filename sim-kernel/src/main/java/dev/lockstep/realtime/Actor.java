@@ -6,6 +6,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
@@ -153,7 +154,7 @@ final class Actor implements Runnable {
         try {
             unfinished = steps();
         } catch (Throwable failure) {
-            if (!run.survivesFailures() || !FailedCode.isCrash(failure)) {
+            if (!ProcessExit.isIntended(failure) && (!run.survivesFailures() || !FailedCode.isCrash(failure))) {
                 run.fail(context.id(), failure);
                 return;
             }

@@ -133,7 +133,7 @@ final class ActorContext implements NodeContext, StorageHost {
     void fail(Throwable failure) {
         outbox.clear();
         CallbackEffects failed = batch();
-        failed.fail();
+        failed.fail(failure);
         failed.add(new Emitted(
                 run.clock().nowNanos(),
                 new NodeLifecycle.Failed(RunState.violation(node, failure).detail())));

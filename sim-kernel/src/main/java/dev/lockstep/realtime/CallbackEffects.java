@@ -3,6 +3,7 @@ package dev.lockstep.realtime;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events that one callback emitted, in order. The node's thread fills the batch, hands it to the coordinator, and
@@ -13,7 +14,7 @@ final class CallbackEffects implements CoordinatorInput {
     private final int node;
     private final int incarnation;
     private final List<Emitted> events = new ArrayList<>(4);
-    private boolean hasFailed;
+    private @Nullable Throwable failure;
     private long endNanos;
 
     /** An event and its time. */
@@ -29,13 +30,14 @@ final class CallbackEffects implements CoordinatorInput {
     }
 
     /** Marks the callback as having thrown. The events that it emitted still count. */
-    void fail() {
-        hasFailed = true;
+    void fail(Throwable thrown) {
+        failure = thrown;
     }
 
-    /** Returns whether the callback threw, in which case the node must be crashed. */
-    boolean hasFailed() {
-        return hasFailed;
+    /** Returns what the callback threw, in which case the node must be crashed, or else null. */
+    @Nullable
+    Throwable failure() {
+        return failure;
     }
 
     void close(long nowNanos) {

@@ -1,6 +1,7 @@
 package dev.lockstep.realtime;
 
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.List;
 
@@ -137,10 +138,12 @@ final class Coordinator {
             }
             publish(emitted.timeNanos(), node, emitted.event());
         }
-        if (batch.hasFailed() && handle.isCurrent(batch.incarnation())) {
+        Throwable failure = batch.failure();
+        if (failure != null && handle.isCurrent(batch.incarnation())) {
             handle.crash(DiskFate.KEEP);
-            if (restartAfterNanos < Long.MAX_VALUE - batch.endNanos()) {
-                schedule.add(new Restart(batch.endNanos() + restartAfterNanos, handle));
+            long downtimeNanos = ProcessExit.downtimeNanos(failure, restartAfterNanos);
+            if (downtimeNanos < Long.MAX_VALUE - batch.endNanos()) {
+                schedule.add(new Restart(batch.endNanos() + downtimeNanos, handle));
             }
         }
     }

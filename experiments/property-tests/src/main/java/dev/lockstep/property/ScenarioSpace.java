@@ -22,6 +22,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.shrink.ClusterSimplifier;
 import dev.lockstep.shrink.Frame;
 import dev.lockstep.shrink.NetworkSimplifier;
@@ -225,12 +226,23 @@ record ScenarioSpace(
                         ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
                         : unknown);
         return new GeneratedArbitrary<>(
-                random -> FixedFields.in(scenario(plans, stepCounts.get(), isShortRun(random), random), set),
-                edges(simplest).stream().map(edge -> FixedFields.in(edge, set)).toList(),
+                random -> withFixedFields(scenario(plans, stepCounts.get(), isShortRun(random), random)),
+                edges(simplest).stream().map(this::withFixedFields).toList(),
                 new FixedFields(
                         set,
                         new ScenarioSimplifier(
                                 new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
+    }
+
+    /** Also removes the faults outside a {@code faultModel}, which edge cases and excerpts of plans may have. */
+    private Scenario withFixedFields(Scenario generated) {
+        Scenario fixed = FixedFields.in(generated, set);
+        if (fixed.faultModel() == null) {
+            return fixed;
+        }
+        FaultPlan allowed =
+                new FaultPlan(new AllowedFaults(fixed).retain(fixed.faults().faults()));
+        return FixedFields.in(fixed.toBuilder().faults(allowed).build(), set);
     }
 
     /**

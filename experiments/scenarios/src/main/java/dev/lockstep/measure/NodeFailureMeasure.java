@@ -6,7 +6,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
 import java.util.List;
 
-/** Counts node crashes caused by exceptions, in runs that continue after them. */
+/** Counts node crashes caused by exceptions or exits, in runs that continue after them. */
 @Internal
 public final class NodeFailureMeasure implements Measure {
 

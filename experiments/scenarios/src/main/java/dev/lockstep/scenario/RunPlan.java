@@ -8,6 +8,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,15 +33,15 @@ public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
         List<Fault> all = new ArrayList<>(scenario.faults().faults());
         FaultIntensity intensity = scenario.randomFaults();
         if (intensity != null) {
-            all.addAll(new FaultGenerator(
+            FaultPlan generated = new FaultGenerator(
                             intensity,
                             scenario.cluster(),
                             scenario.groups(),
                             deployment.roles().names(),
                             new Behaviours(deployment.behaviours()),
                             deployment.survivedByzantine())
-                    .generate(seed)
-                    .faults());
+                    .generate(seed);
+            all.addAll(new AllowedFaults(scenario).fit(scenario.faults().faults(), generated.faults()));
         }
         Pauses pauses = scenario.pauses();
         if (pauses != null) {

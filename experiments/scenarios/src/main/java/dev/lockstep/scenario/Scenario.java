@@ -26,6 +26,7 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.protocol.Places;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.syntax.PlacementNotes;
 import dev.lockstep.scenario.syntax.ScenarioValidation;
 import dev.lockstep.workload.KeyOwnership;
@@ -83,6 +84,7 @@ import org.jspecify.annotations.Nullable;
  * @param runtimeRevision the revision of simulated behaviour: the flow control of the built-in protocols, and the
  *     schedules, identity hashes and disks of libraries with their own threads; null for the latest
  * @param memory the memory limit of each replica; null for none
+ * @param faultModel the limits on generated faults, and the intended exits; null for none
  * @param unset internal: the fields that the user has not set, among those whose default depends on the context
  */
 public record Scenario(
@@ -118,6 +120,7 @@ public record Scenario(
         @Nullable List<ControllerConfig> controllers,
         @Nullable Integer runtimeRevision,
         @Nullable Memory memory,
+        @Nullable FaultAssumptions faultModel,
         @Internal UnsetFields unset) {
 
     private static final int MAX_NODES = 1_000_000;
@@ -215,6 +218,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null,
@@ -380,10 +384,18 @@ public record Scenario(
                 .forEach(notes::add);
         notes.addAll(PlacementNotes.of(this));
         notes.addAll(presetWarnings());
+        new AllowedFaults(this).note().ifPresent(notes::add);
         if (targetsMissingLeader()) {
             notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");
         }
         return notes;
+    }
+
+    /** Returns whether a process may end by itself without failing the run. */
+    @Internal
+    public boolean toleratesExits() {
+        return checks.nodeFailurePolicy() == NodeFailures.CRASH
+                || (faultModel != null && !faultModel.exits().isEmpty());
     }
 
     /** Returns the {@link #notes} about what a preset assumed or ignored. */
@@ -505,7 +517,7 @@ public record Scenario(
         SortedSet<String> names = new TreeSet<>(
                 ReportedMetrics.of(deployment.measures(), 0).values().keySet());
         deployment.protocol().metrics().forEach(metric -> names.add(metric.name()));
-        if (checks.nodeFailurePolicy() == NodeFailures.CRASH) {
+        if (toleratesExits()) {
             names.add(NodeFailureMeasure.NAME);
         }
         Milestones milestones = clients == 0 ? null : deployment.milestones();

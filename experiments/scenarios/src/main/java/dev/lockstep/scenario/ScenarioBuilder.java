@@ -66,6 +66,7 @@ public final class ScenarioBuilder {
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
     private @Nullable Memory memory;
+    private @Nullable FaultAssumptions faultModel;
     private UnsetFields unset = UnsetFields.of("name", "workload", "duration").withAutomatic("eventLimit");
 
     ScenarioBuilder(String protocol) {
@@ -106,6 +107,7 @@ public final class ScenarioBuilder {
         process = from.process();
         pauses = from.pauses();
         memory = from.memory();
+        faultModel = from.faultModel();
         unset = from.unset();
     }
 
@@ -267,6 +269,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Sets the limits on generated faults, and the intended exits. The default, null, means none. */
+    public ScenarioBuilder faultModel(@Nullable FaultAssumptions faultModel) {
+        this.faultModel = faultModel;
+        return this;
+    }
+
     /** Sets the memory limit of each replica. The default, null, means no limit. */
     public ScenarioBuilder memory(@Nullable Memory memory) {
         this.memory = memory;
@@ -412,6 +420,7 @@ public final class ScenarioBuilder {
                 controllers,
                 runtimeRevision,
                 memory,
+                faultModel,
                 unset);
     }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.Cluster;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -26,10 +27,12 @@ final class ExitReporter implements NodeWrapper {
     private static final Pattern WRAPPERS = Pattern.compile("^.*, caused by ");
 
     private final Node process;
+    private final Cluster cluster;
     private final LastLines lastLines = new LastLines();
     private final Tap tap = new Tap();
 
-    ExitReporter(Node process) {
+    ExitReporter(Node process, Cluster cluster) {
+        this.cluster = cluster;
         this.process = process;
     }
 
@@ -79,8 +82,22 @@ final class ExitReporter implements NodeWrapper {
         return exit.identified(
                 exit.getMessage()
                         + (log.isEmpty() ? ", and has logged nothing" : ", after logging: " + cause + log)
-                        + possibleGap(exit),
+                        + possibleGap(exit)
+                        + howToAllow(exit),
                 exit.getMessage() + ": " + VARIABLE_TEXT.matcher(error).replaceAll(""));
+    }
+
+    /** Returns a line with the setting that declares the exit as intended, or an empty string for a client. */
+    private String howToAllow(ProcessExit exit) {
+        Integer status = exit.status();
+        if (status == null || cluster.isClient(tap.id())) {
+            return "";
+        }
+        String nodes = cluster.kindOf(tap.id())
+                .map(kind -> "nodes: [" + kind.name() + "], ")
+                .orElse("");
+        return "\n    If this exit is intended, add to the scenario: faultModel: {exits: [{" + nodes + "status: "
+                + status + (status == 0 ? "" : ", log: PATTERN") + "}]}";
     }
 
     /** Returns a line on something that is not simulated and may have led to the exit, or an empty string. */

@@ -118,7 +118,8 @@ final class FinalReadsCheck implements Invariant {
         } else if (event instanceof FinalReadFailed failed) {
             lastErrors.put(failed.server(), failed.reason());
         } else if (event instanceof NodeLifecycle.Failed) {
-            hasProcessFailed = true;
+            // the exit of an application excuses no server
+            hasProcessFailed |= node < cluster.servers() || cluster.isClient(node);
         } else if (event instanceof NodeLifecycle.Crashed) {
             hasServerStopped |= node < cluster.servers();
         } else if (event instanceof LogLine line && node < cluster.servers()) {

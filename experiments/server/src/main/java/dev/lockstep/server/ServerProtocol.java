@@ -51,6 +51,9 @@ public final class ServerProtocol
 
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
+    /** The fraction of the generated runs of an application that vary preemption and socket buffers. */
+    private static final double UNUSUAL_RUNTIME = 0.1;
+
     @Override
     public String name() {
         return "server";
@@ -204,7 +207,7 @@ public final class ServerProtocol
         return new ChildProcesses(
                 setup,
                 (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
-                ExitReporter::new);
+                process -> new ExitReporter(process, setup.cluster()));
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
@@ -268,13 +271,15 @@ public final class ServerProtocol
         } catch (InvalidInputException e) {
             throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
         }
-        return new ExitReporter(launched(program, options, placeholders)
-                .withHosts(cluster.size(), options.nodeKinds().nodeNames())
-                .withPreemption(options.preemption())
-                .withSocketBuffer(options.socketBufferBytes())
-                .withShortTransfers(options.shortTransfers())
-                .withDurableNewFiles(options.durableNewFiles())
-                .node());
+        return new ExitReporter(
+                launched(program, options, placeholders)
+                        .withHosts(cluster.size(), options.nodeKinds().nodeNames())
+                        .withPreemption(options.preemption())
+                        .withSocketBuffer(options.socketBufferBytes())
+                        .withShortTransfers(options.shortTransfers())
+                        .withDurableNewFiles(options.durableNewFiles())
+                        .node(),
+                cluster);
     }
 
     private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
@@ -383,6 +388,10 @@ public final class ServerProtocol
 
     @Override
     public ServerOptions randomOptions(ServerOptions options, Cluster cluster, KeyedDraw draw) {
+        // these settings mostly test the service, and make it much slower to simulate
+        if (options.nodeKinds().all().size() > 1 && !draw.happens("unusual runtime", UNUSUAL_RUNTIME)) {
+            return options;
+        }
         return options.withRuntime(
                 draw.oneOf("preemption", List.of(0, 0, 3, 30)),
                 draw.oneOf("socket buffer", List.of(512, 8_192, ServerOptions.DEFAULTS.socketBufferBytes())),

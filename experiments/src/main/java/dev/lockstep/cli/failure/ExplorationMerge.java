@@ -59,7 +59,7 @@ public final class ExplorationMerge {
         }
         FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers());
         session.onInterrupt(artifacts::stop);
-        return ExploreCommand.print(artifacts.report(shards.trail(), true), artifacts.continuations(), session);
+        return ExploreCommand.print(plan, artifacts.report(shards.trail(), true), artifacts.continuations(), session);
     }
 
     private static boolean hasSweep(Path folder) {

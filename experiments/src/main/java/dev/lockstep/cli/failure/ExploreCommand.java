@@ -148,7 +148,7 @@ public final class ExploreCommand extends Subcommand {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            int exitCode = print(report, exploration.continuations(), session);
+            int exitCode = print(plan, report, exploration.continuations(), session);
             if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
                 throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
                         + " ended before the first run did, so nothing was checked");
@@ -158,10 +158,17 @@ public final class ExploreCommand extends Subcommand {
     }
 
     /** Prints the result of an exploration, and returns the exit code. */
-    static int print(HuntReport report, Map<Path, String> continuations, CommandSession session) {
+    static int print(HuntPlan plan, HuntReport report, Map<Path, String> continuations, CommandSession session) {
         session.print(
-                () -> report.toJson(CommandLines::replay, continuations),
-                text -> report.print(text, CommandLines::replay, continuations));
+                () -> {
+                    Map<String, Object> json = report.toJson(CommandLines::replay, continuations);
+                    plan.exclusions().ifPresent(excluded -> json.put("excluded", excluded));
+                    return json;
+                },
+                text -> {
+                    plan.exclusions().ifPresent(excluded -> text.println("excluded     " + excluded));
+                    report.print(text, CommandLines::replay, continuations);
+                });
         if (session.isInterrupted()) {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;

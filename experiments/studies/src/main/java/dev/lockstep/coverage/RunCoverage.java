@@ -9,6 +9,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the coverage of one run. */
 public final class RunCoverage {
-
-    private static final List<String> FAULT_KINDS = Arrays.stream(FaultType.values())
-            .filter(type -> type.exploration() != FaultType.Exploration.NEVER)
-            .map(FaultType::key)
-            .toList();
 
     private final Run run;
     private final Set<Long> features = new HashSet<>();
@@ -89,9 +85,17 @@ public final class RunCoverage {
                 Items.of(messages, created),
                 Items.of(choices, chosen),
                 numbers,
-                Items.of(FAULT_KINDS, faults),
+                Items.of(allowedKinds(), faults),
                 notes,
                 null);
+    }
+
+    private List<String> allowedKinds() {
+        return Arrays.stream(FaultType.values())
+                .filter(type -> type.exploration() != FaultType.Exploration.NEVER)
+                .filter(new AllowedFaults(run.scenario())::allows)
+                .map(FaultType::key)
+                .toList();
     }
 
     private void addOptions(String prefix, Record group) {

@@ -2,12 +2,15 @@ package dev.lockstep.explore;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +81,11 @@ public record HuntPlan(
         if (crashes < 0) {
             throw new InvalidInputException("--crashes " + crashes + " must be at least 0");
         }
+        if (crashes > 0
+                && strategy == StrategyName.EXHAUSTIVE
+                && !new AllowedFaults(scenario).allows(FaultType.CRASH)) {
+            throw new InvalidInputException("--crashes " + crashes + " must be 0, because faultModel allows no crash");
+        }
         if (budget != null && (budget.isZero() || budget.isNegative())) {
             throw new InvalidInputException("--budget " + DurationText.format(budget) + " must be above 0");
         }
@@ -96,5 +104,13 @@ public record HuntPlan(
     @Internal
     public SeedSchedule schedule(List<Integer> mergedRuns) {
         return new SeedSchedule(seeds, shard == null ? Shard.WHOLE : shard, mergedRuns);
+    }
+
+    /** Describes in one line the faults that this exploration does not generate; empty if it has no such limit. */
+    @Internal
+    public Optional<String> exclusions() {
+        return strategy == StrategyName.RANDOM && scenario.faultModel() == null
+                ? Optional.empty()
+                : new AllowedFaults(scenario).exclusions();
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.explore.guided.GuidedStrategy;
 import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,6 +45,9 @@ public enum StrategyName {
         Scenario base = hasUpgrade ? overridden : controlled;
         Pins pins = hasUpgrade ? all.except("overrides") : all;
         ClusterGenerator clusters = new ClusterGenerator(base, pins.except("controllers"));
+        if (this != RANDOM && this != EXHAUSTIVE) {
+            clusters.requireAllowedFaults(type -> this != PRIORITIES || type == FaultType.DEGRADE);
+        }
         Strategy swarm = new SwarmStrategy(clusters, false);
         return switch (this) {
             case RANDOM, EXHAUSTIVE -> seed -> Draft.of(() -> new PlannedRun(base, seed));
@@ -51,7 +55,15 @@ public enum StrategyName {
             case PRIORITIES -> new SwarmStrategy(clusters, true);
             case SHORT ->
                 new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
-            case GUIDED -> new GuidedStrategy(clusters, EnumSet.allOf(RunFamily.class), store, before);
+            // the long runs of an application are short, and are the ones that aim at it
+            case GUIDED ->
+                new GuidedStrategy(
+                        clusters,
+                        clusters.hasApplication()
+                                ? EnumSet.of(RunFamily.LONG, RunFamily.MUTATED)
+                                : EnumSet.allOf(RunFamily.class),
+                        store,
+                        before);
             case MIXED ->
                 inTurn(List.of(
                         swarm,

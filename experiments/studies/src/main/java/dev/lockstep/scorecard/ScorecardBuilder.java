@@ -288,6 +288,9 @@ public final class ScorecardBuilder {
         if (environment.machines() != null) {
             unused.add("machines");
         }
+        if (environment.faultModel() != null) {
+            unused.add("faultModel");
+        }
         if (environment.memory() != null) {
             unused.add("memory");
         }

@@ -47,6 +47,7 @@ class ScorecardFieldsTest {
             "presetNotes=[assumed a version]",
             "deadline=3s",
             "memory={limit: 1GiB}",
+            "faultModel={except: [clock]}",
             "machines={count: 8}",
             "controllers=[{adaptiveLoad: {successRatio: 99%}}]");
 

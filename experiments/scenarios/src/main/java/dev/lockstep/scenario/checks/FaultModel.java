@@ -106,6 +106,7 @@ public final class FaultModel {
         FaultModel other = new FaultModel(variant);
         return other.violated().stream().noneMatch(this::meets)
                 && operations().containsAll(OperationKinds.usedBy(variant.workload()))
+                && keepsDeclaredModel(variant)
                 && addsNoCheck(other)
                 && keepsDeadlinesAttainable(other);
     }
@@ -136,7 +137,10 @@ public final class FaultModel {
      * {@code k} on another in the opposite direction: {@code (1 + k d) / (1 - k d) = 1 + tolerated}, rounded down.
      */
     public static double maxDriftPartsPerMillion(Deployment<?> deployment, int faults) {
-        double tolerated = deployment.toleratedClockDrift();
+        return maxDriftPartsPerMillion(deployment.toleratedClockDrift(), faults);
+    }
+
+    static double maxDriftPartsPerMillion(double tolerated, int faults) {
         return Math.floor(Math.min(MAX_DRIFT, tolerated / (2 + tolerated) / Math.max(1, faults)) * MILLION);
     }
 
@@ -192,6 +196,14 @@ public final class FaultModel {
         // if keys decide the group, one group may get all operations
         int groups = scenario.routesByKey() ? 1 : scenario.groups();
         return peakRate(scenario.workload()) <= groups * environment.capacity();
+    }
+
+    /** A scenario may list faults outside its {@code faultModel}, but a variant must not add any. */
+    private boolean keepsDeclaredModel(Scenario variant) {
+        return scenario.faultModel() == null
+                || (scenario.faultModel().equals(variant.faultModel())
+                        && new AllowedFaults(variant).exceeding().size()
+                                <= new AllowedFaults(scenario).exceeding().size());
     }
 
     private boolean addsNoCheck(FaultModel other) {

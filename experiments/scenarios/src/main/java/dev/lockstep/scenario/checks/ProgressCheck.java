@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.groups.GroupIds;
-import dev.lockstep.host.NodeFailures;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.AnySuccess;
 import dev.lockstep.measure.Backlog;
@@ -152,7 +151,7 @@ final class ProgressCheck implements ProgressLimits {
         return run.plan().faults().faults().isEmpty()
                 && run.plan().administration().isEmpty()
                 && scenario.controllers() == null
-                && scenario.checks().nodeFailurePolicy() == NodeFailures.VIOLATION
+                && !scenario.toleratesExits()
                 && !run.isStepped();
     }
 

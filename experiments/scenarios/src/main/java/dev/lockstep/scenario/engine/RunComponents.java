@@ -29,6 +29,7 @@ import dev.lockstep.scenario.RoleTimeline;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.CheckedRun;
 import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.scenario.results.ResultCollector;
@@ -341,6 +342,7 @@ final class RunComponents implements CheckedRun {
                 liveOptions.factory(sharesExecution ? deployment.replicasOfOneRun() : deployment.replica());
         DiskModel disk = scenario.disk().model();
         BitSet byzantineNodes = plan.faults().nodesNeeding(FaultType.Wrapper.BYZANTINE, cluster);
+        AllowedFaults model = new AllowedFaults(scenario);
         for (int replica = 0; replica < cluster.replicas(); replica++) {
             ReplicaSettings own = liveOptions.overriddenSettings(replica);
             int id = replica;
@@ -350,14 +352,14 @@ final class RunComponents implements CheckedRun {
             NodeFactory factory = interceptIfByzantine(
                     byzantineNodes.get(replica), innermost.apply(replica, deployment.preloading(plain)));
             replicas.add(
-                    interceptors.wrap(replica, factory),
+                    interceptors.wrap(replica, IntendedExits.wrap(model.exitsOf(replica), factory)),
                     own == null ? scenario.costs() : own.costs(),
                     own == null ? disk : own.disk().model());
         }
         for (int client = cluster.replicas(); client < cluster.size(); client++) {
             NodeFactory factory =
                     interceptIfByzantine(byzantineNodes.get(client), innermost.apply(client, deployment.client()));
-            clients.accept(interceptors.wrap(client, factory));
+            clients.accept(interceptors.wrap(client, IntendedExits.wrap(model.exitsOf(client), factory)));
         }
     }
 

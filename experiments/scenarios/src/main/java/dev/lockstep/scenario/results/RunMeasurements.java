@@ -3,7 +3,6 @@ package dev.lockstep.scenario.results;
 import dev.lockstep.control.Decision;
 import dev.lockstep.control.DecisionLog;
 import dev.lockstep.groups.GroupIds;
-import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.AdministrationLog;
@@ -160,7 +159,7 @@ public final class RunMeasurements {
         if (!peaks.isEmpty() && cluster.clients() > 0) {
             all.add(new PeakRecovery(peaks));
         }
-        if (scenario.checks().nodeFailurePolicy() == NodeFailures.CRASH) {
+        if (scenario.toleratesExits()) {
             all.add(new NodeFailureMeasure());
         }
         return all;

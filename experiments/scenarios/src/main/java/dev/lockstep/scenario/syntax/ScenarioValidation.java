@@ -21,6 +21,7 @@ import dev.lockstep.scenario.RandomAdministration;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.Preload;
 import java.time.Duration;
@@ -47,6 +48,9 @@ public final class ScenarioValidation {
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
         checkHealthIsKnown(scenario, deployment);
         checkRandomFaults(scenario, deployment);
+        if (scenario.faultModel() != null) {
+            new AllowedFaults(scenario).validate();
+        }
         if (scenario.pauses() != null) {
             scenario.pauses().requireWithinLimit(Math.min(scenario.nodes(), cluster.machines()), scenario.duration());
         }

@@ -141,10 +141,7 @@ final class Child {
             int status = process.waitFor();
             run.reaper.forget(process);
             console.join();
-            finish(
-                    uncaught == null
-                            ? new ProcessExit("it exits with status " + status)
-                            : new ProcessExit(new UncaughtException(uncaught)));
+            finish(uncaught == null ? new ProcessExit(status, null) : new ProcessExit(new UncaughtException(uncaught)));
         } catch (IOException | RuntimeException e) {
             fail(e);
             process.destroyForcibly().waitFor();

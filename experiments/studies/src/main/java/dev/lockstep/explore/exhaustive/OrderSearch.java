@@ -13,11 +13,13 @@ import dev.lockstep.explore.Tried;
 import dev.lockstep.explore.exhaustive.OrderTrace.Arrival;
 import dev.lockstep.explore.exhaustive.OrderTrace.Handled;
 import dev.lockstep.explore.guided.Steps;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.store.Capsule;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -194,8 +196,18 @@ public final class OrderSearch implements Hunter {
         if (order.crashes().size() < plan.crashes()) {
             handled.stream()
                     .filter(event -> event.timeNanos() >= order.fixedUntilNanos() && event.timeNanos() <= visitedNanos)
-                    .forEach(event -> plan(order.withCrash(event.node(), event.timeNanos())));
+                    .map(event -> order.withCrash(event.node(), event.timeNanos()))
+                    .filter(this::isWithinFaultModel)
+                    .forEach(this::plan);
         }
+    }
+
+    /** Delays only choose an order of messages, and are not faults in the sense of the model. */
+    private boolean isWithinFaultModel(DeliveryOrder order) {
+        List<Fault> crashes = List.copyOf(order.crashes());
+        return new AllowedFaults(plan.scenario())
+                .fit(plan.scenario().faults().faults(), crashes)
+                .equals(crashes);
     }
 
     private Result execute(Scenario scenario, long seed) {

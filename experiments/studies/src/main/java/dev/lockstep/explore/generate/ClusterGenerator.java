@@ -1,6 +1,9 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
@@ -9,6 +12,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.workload.OperationKinds;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Generates the size, options and network of a run, within what the user has pinned. Safe for use by several threads. */
@@ -72,6 +77,28 @@ public final class ClusterGenerator {
     /** Returns whether the user has fixed the faults, so that none can be chosen or mutated. */
     public boolean hasPinnedFaults() {
         return pins.has("faults") || pins.has("randomFaults");
+    }
+
+    /** Returns whether the scenario has kinds of node other than its service. */
+    public boolean hasApplication() {
+        return AllowedFaults.hasApplication(base);
+    }
+
+    /** Rejects a {@code faultModel} that leaves none of the selected kinds of fault to generate. */
+    public void requireAllowedFaults(Predicate<FaultType> isUsed) {
+        if (base.faultModel() == null || hasPinnedFaults()) {
+            return;
+        }
+        Scenario anyNetwork = idle.toBuilder()
+                .network(NetworkConfig.defaults().withOrdering(LinkOrdering.DATAGRAM))
+                .unvalidated();
+        if (catalogs.of(anyNetwork).variants().stream()
+                .map(FaultVariant::type)
+                .noneMatch(isUsed.and(type -> !type.injectsFaults()))) {
+            throw new InvalidInputException("faultModel must allow a fault that this strategy generates for protocol "
+                    + base.protocol() + ", but excludes "
+                    + new AllowedFaults(base).exclusions().orElseThrow());
+        }
     }
 
     ExploredChecks checks() {
@@ -161,7 +188,10 @@ public final class ClusterGenerator {
         // only a server's own configuration could say whether an additional node votes
         boolean namesVoters = base.deployment().capabilities().isDefinedByOptions()
                 && base.deployment().newQuorum().rule() != null;
-        List<Cluster> allowed = (pins.has("nodes") || namesVoters || UpgradeGenerator.hasUpgrade(base)
+        List<Cluster> allowed = (pins.has("nodes")
+                                || namesVoters
+                                || !base.cluster().kinds().isEmpty()
+                                || UpgradeGenerator.hasUpgrade(base)
                         ? Stream.of(base.nodes())
                         : sizes.stream().map(size -> groups * size))
                 .map(nodes -> new Cluster(nodes, clients))

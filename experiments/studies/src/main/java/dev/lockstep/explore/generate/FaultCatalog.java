@@ -22,11 +22,13 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,12 +42,14 @@ import org.jspecify.annotations.Nullable;
 public final class FaultCatalog {
 
     private static final double HALF = 0.5;
+    private static final String THE_CLUSTER = "the cluster";
     private static final int RARE = 1;
     private static final int COMMON = 4;
     private static final int FREQUENT = 8;
 
     private final Deployment<?> deployment;
     private final Cluster cluster;
+    private final AllowedFaults allowed;
     private final boolean hasDatagrams;
     private final boolean usesSockets;
     private final List<NodeTarget> replicas;
@@ -90,12 +94,19 @@ public final class FaultCatalog {
     private FaultCatalog(Scenario scenario, boolean usesSockets) {
         this.deployment = FocusGroup.alone(scenario);
         this.cluster = deployment.cluster();
+        this.allowed = new AllowedFaults(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
         this.usesSockets = usesSockets;
         this.replicas = IsolationGenerator.nodes(0, cluster.replicas());
-        this.byId = replicas.stream().limit(2).map(Target::of).toList();
+        List<NodeTarget> targets = Optional.of(allowed.targetsAmong(replicas))
+                .filter(some -> !some.isEmpty())
+                .orElse(replicas);
+        this.byId = targets.stream().limit(2).map(Target::of).toList();
         List<String> roles = deployment.roles().names();
-        this.byRole = roles.isEmpty() || replicas.size() == 1
+        // a role of the service may be held by any of its nodes
+        boolean hasRoles =
+                !roles.isEmpty() && replicas.size() > 1 && targets.containsAll(replicas.subList(0, cluster.servers()));
+        List<Target> own = !hasRoles
                 ? byId
                 : concat(roles, List.of("follower")).stream()
                         .distinct()
@@ -104,10 +115,17 @@ public final class FaultCatalog {
                         .map(NodeTarget::role)
                         .map(Target::of)
                         .toList();
+        Stream<Target> applications = cluster.kinds().all().stream()
+                .skip(1)
+                .flatMap(kind -> targets.stream()
+                        .filter(node -> kind.contains(node.id()))
+                        .limit(1))
+                .map(Target::of);
+        this.byRole = Stream.concat(applications, own.stream()).distinct().toList();
         this.client = cluster.clients() == 0
                 ? List.of()
                 : List.of(new Target("a client", List.of(NodeTarget.node(cluster.size() - 1)), List.of()));
-        this.all = List.of(new Target("all replicas", replicas, List.of()));
+        this.all = List.of(new Target("all replicas", targets, List.of()));
     }
 
     /** Returns the deployment of the group as a cluster of its own. */
@@ -142,11 +160,39 @@ public final class FaultCatalog {
         return new NodeFault.Crash(node, at, down, disk);
     }
 
-    /** Returns the variants of all kinds. */
+    /** Returns those of the nodes that the scenario's fault model allows as the target of a kind of fault. */
+    List<NodeTarget> allowed(FaultType type, List<NodeTarget> nodes) {
+        return nodes.stream()
+                .filter(node -> allowed.allows(type, List.of(node)))
+                .toList();
+    }
+
+    /** Returns the variants of all kinds, with the targets that the scenario's fault model allows. */
     List<FaultVariant> variants() {
         return Stream.of(FaultType.values())
+                .filter(allowed::allows)
                 .flatMap(type -> variants(type).stream())
+                .map(variant -> variant.aimedAt(variant.targets().stream()
+                        .filter(target -> isAllowed(variant, target))
+                        .toList()))
+                .filter(variant -> !variant.targets().isEmpty())
                 .toList();
+    }
+
+    static boolean selectsItsNodes(Target target) {
+        return target.name().equals(THE_CLUSTER);
+    }
+
+    /** A link fault needs an allowed node at only one end. */
+    private boolean isAllowed(FaultVariant variant, Target target) {
+        FaultType type = variant.type();
+        return selectsItsNodes(target)
+                || allowed.allows(
+                        type == FaultType.RESTART && allowed.allows(FaultType.CRASH) ? FaultType.CRASH : type,
+                        target.nodes())
+                || (type.scope() == FaultType.Scope.LINKS
+                        && !target.peers().isEmpty()
+                        && allowed.allows(type, target.peers()));
     }
 
     /** Returns the variants of a kind of fault; none if it is outside the fault model or could have no effect. */
@@ -158,7 +204,7 @@ public final class FaultCatalog {
             case CRASH -> crashes(row, machines);
             case KILL ->
                 when(
-                        usesSockets,
+                        usesSockets || !allowed.allows(FaultType.CRASH),
                         row.one(
                                 "",
                                 FREQUENT,
@@ -272,7 +318,7 @@ public final class FaultCatalog {
 
     /** Returns the target of a fault that selects its nodes itself. */
     private List<Target> wholeCluster() {
-        return List.of(new Target("the cluster", replicas.subList(0, 1), List.of()));
+        return List.of(new Target(THE_CLUSTER, replicas.subList(0, 1), List.of()));
     }
 
     private List<FaultVariant> crashes(Row row, List<Target> machines) {

@@ -85,6 +85,10 @@ public record FaultVariant(
         }
     }
 
+    FaultVariant aimedAt(List<Target> others) {
+        return new FaultVariant(name, type, budget, weight, others, generator);
+    }
+
     FaultVariant using(Budget limit) {
         return new FaultVariant(name, type, limit, weight, targets, generator);
     }

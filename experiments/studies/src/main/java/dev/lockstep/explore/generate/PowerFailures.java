@@ -4,11 +4,14 @@ import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,9 +33,15 @@ public enum PowerFailures {
 
     /** Returns the choice for one run. Only systems that rely on writeback are restricted. */
     public static PowerFailures of(Scenario scenario, long seed) {
+        AllowedFaults allowed = new AllowedFaults(scenario);
+        if (allowed.omitsPowerFailures()) {
+            return NEVER;
+        }
+        // the warm-up is wasted on a run that cannot have a power failure
+        boolean mayCrash = allowed.allows(FaultType.CRASH, List.of(NodeTarget.node(0)));
         return scenario.deployment().capabilities().reliesOnWriteback()
                 ? new KeyedDraw(seed, "explore", "power failures", 0)
-                        .oneOf("when", List.of(NEVER, NEVER, AFTER_WRITEBACK, ANY_TIME))
+                        .oneOf("when", List.of(NEVER, NEVER, mayCrash ? AFTER_WRITEBACK : NEVER, ANY_TIME))
                 : ANY_TIME;
     }
 

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.scenario.checks.LeakCheck;
@@ -90,7 +91,8 @@ final class RecoveryPhase {
                         .controllers(ExploredControllers.fitted(clusters.base(), healAt))
                         .duration(healAt.plusSeconds(1))
                         .unvalidated());
-        this.faulty = clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt);
+        this.faulty = withinModel(
+                scheduled, clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt));
         this.deployment = faulty.deployment();
         this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times);
         this.faults = new ArrayList<>(faulty.faults().faults());
@@ -98,12 +100,31 @@ final class RecoveryPhase {
         this.earlier = healingTimes.plan().faults();
         // delayed and retransmitted messages outlast the faults
         Duration lastEffect = healingTimes.healed().orElse(healAt);
-        if (ending != Ending.CORE_ONLY && checks.needsGracePeriod(deployment) && !lastEffect.isZero()) {
+        if (ending != Ending.CORE_ONLY
+                && !hasOnlyApplications()
+                && checks.needsGracePeriod(deployment)
+                && !lastEffect.isZero()) {
             lastEffect = Comparators.max(lastEffect, healAt).plus(tail().multipliedBy(2));
             addHeal(healAt);
             addHeal(lastEffect);
         }
         this.healed = lastEffect;
+    }
+
+    /** Applies the scenario's {@code faultModel}. The restarts that an upgrade has appended take precedence. */
+    private static Scenario withinModel(Scenario scheduled, Scenario upgraded) {
+        AllowedFaults allowed = new AllowedFaults(upgraded);
+        List<Fault> all = upgraded.faults().faults();
+        List<Fault> restarts =
+                allowed.fit(List.of(), all.subList(scheduled.faults().size(), all.size()));
+        FaultPlan others =
+                new FaultPlan(allowed.fit(restarts, scheduled.faults().faults()));
+        return upgraded.toBuilder().faults(others.and(new FaultPlan(restarts))).unvalidated();
+    }
+
+    /** Returns whether applications generate all the load, so that no deadline of a client needs to expire. */
+    private boolean hasOnlyApplications() {
+        return clusters.hasApplication() && faulty.clients() == 0;
     }
 
     /**
@@ -130,6 +151,12 @@ final class RecoveryPhase {
         ExploredChecks.Plan plan = checks.plan(deployment, model, healed, hop());
         if (checks.checksLeaks()) {
             return endAfterSteadyLoad(load, plan);
+        }
+        if (hasOnlyApplications()) {
+            // the user's duration is the only hint at how long the application works
+            return builder(load.until(settled(), loads), plan)
+                    .duration(Comparators.max(
+                            clusters.base().duration(), settled().plus(tail())));
         }
         Duration loadStop = ending == Ending.SILENT ? times.healAt() : settled().plus(tail());
         Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
@@ -178,11 +205,10 @@ final class RecoveryPhase {
         Duration end = (loadStop == null ? from : loadStop).plus(plan.horizon()).plus(tail());
         if (ending == Ending.CORE_ONLY) {
             addHeal(times.healAt());
-            faults.addAll(
-                    permanent != null
-                            ? permanent.apply(permanentAt)
-                            : new PermanentFaultGenerator(draw, faulty, catalog, times, permanentAt, end)
-                                    .after(earlier));
+            List<Fault> lasting = permanent != null
+                    ? permanent.apply(permanentAt)
+                    : new PermanentFaultGenerator(draw, faulty, catalog, times, permanentAt, end).after(earlier);
+            faults.addAll(new AllowedFaults(faulty).fit(faults, lasting));
         }
         List<Workload> phases = new ArrayList<>(load.until(from, loads));
         phases.add(loads.sustained(from, loadStop));

@@ -21,6 +21,7 @@ import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.HealingTimes;
@@ -130,10 +131,11 @@ public final class ScenarioGenerator {
                     deployment.survivedByzantine());
             faults.addAll(generator.generate(seed).faults());
         }
-        return faults.stream()
-                .filter(fault -> FaultType.of(fault) != FaultType.HEAL && endsBy(fault, until))
-                .sorted(Comparator.comparing(Fault::at))
-                .toList();
+        return new AllowedFaults(cluster)
+                .fit(List.of(), faults).stream()
+                        .filter(fault -> FaultType.of(fault) != FaultType.HEAL && endsBy(fault, until))
+                        .sorted(Comparator.comparing(Fault::at))
+                        .toList();
     }
 
     /**
@@ -276,11 +278,12 @@ public final class ScenarioGenerator {
         }
 
         private List<Fault> allowed(FaultSteps sampled) {
-            return sampled.transientFaults().stream()
-                    .filter(limits.isAllowed)
-                    .flatMap(fault -> fault instanceof Trigger trigger ? limited(trigger) : Stream.of(fault))
-                    .filter(fault -> endsBy(fault, limits.healBy))
-                    .toList();
+            return new AllowedFaults(cluster)
+                    .fit(List.of(), sampled.transientFaults()).stream()
+                            .filter(limits.isAllowed)
+                            .flatMap(fault -> fault instanceof Trigger trigger ? limited(trigger) : Stream.of(fault))
+                            .filter(fault -> endsBy(fault, limits.healBy))
+                            .toList();
         }
 
         /** Keeps the allowed faults of a trigger, and disarms it early enough for them to end without a heal. */

@@ -4,12 +4,16 @@ import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Enables a random subset of faults, options and workloads in each run (Groce et al., "Swarm testing", 2012). Omitting
@@ -41,23 +45,35 @@ public final class SwarmStrategy implements Strategy {
 
     @Override
     public Draft draft(long seed) {
-        return Draft.of(() -> new PlannedRun(generate(seed), seed));
+        return draft(seed, new TreeMap<>(StepType.ORDER));
     }
 
-    private Scenario generate(long seed) {
+    /** Like {@link #draft(long)}, with the steps of earlier runs, so that faults can follow an application's events. */
+    public Draft draft(long seed, SortedMap<StepType, Integer> stepCounts) {
+        return Draft.of(() -> new PlannedRun(generate(seed, stepCounts), seed));
+    }
+
+    private Scenario generate(long seed, SortedMap<StepType, Integer> stepCounts) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
         Scenario cluster = clusters.any(draw);
         FaultModel model = new FaultModel(cluster);
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
-        Duration from = scale.shortest()
-                .multipliedBy(2)
-                .plus(PowerFailures.of(cluster, seed).warmUp());
+        Duration warmUp = PowerFailures.of(cluster, seed).warmUp();
+        Duration from = scale.shortest().multipliedBy(2).plus(warmUp);
         Ending ending = usesPriorities || isFaultFree(seed) ? checks.quietEnding(draw) : checks.ending(draw, model);
         // liveness bounds grow with the fault-injection phase, and sustaining load until they expire is expensive
         Duration healAt = from.plus(scale.sample(draw, "trouble", 20, ending.isLoaded() ? 20 : 80));
         FaultTiming times = FaultTiming.of(cluster, model.environment(), healAt);
         FaultCatalog catalog = clusters.catalogs().of(cluster);
-        FaultSchedule schedule = faultSchedule(seed, draw, cluster, catalog, from, times);
+        FaultSchedule schedule;
+        if (AllowedFaults.hasApplication(cluster) && !usesPriorities && !isFaultFree(seed)) {
+            FaultPlan plan =
+                    new ApplicationFaultGenerator(seed, catalog, times.healingAt(warmUp), stepCounts).generate();
+            schedule = FocusGroup.of(draw, cluster).place(new FaultSchedule(plan, null, List.of(), null));
+            times = times.healingAt(FaultPhase.end(plan).orElseThrow());
+        } else {
+            schedule = faultSchedule(seed, draw, cluster, catalog, from, times);
+        }
         return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, ending)
                 .scenario((stop, loads) -> List.of(load(loads, scale.shortest(), stop)), null);
     }

@@ -49,7 +49,7 @@ public final class GuidedStrategy implements Strategy {
 
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
-    private final Strategy swarm;
+    private final SwarmStrategy swarm;
     private final Pins pins;
     private final Corpus corpus;
     private final Iterator<PlannedRun> stored;
@@ -106,10 +106,12 @@ public final class GuidedStrategy implements Strategy {
         return switch (family) {
             case ENUMERATED -> Objects.requireNonNull(enumeration).next(seed, steps);
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
-            case LONG -> Draft.of(() -> longRun(draw, seed, steps));
+            case LONG ->
+                clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
-                yield Draft.of(() -> mutant.get().orElseGet(() -> shortRun(draw, seed, steps)));
+                Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
+                yield Draft.of(() -> mutant.get().orElseGet(instead.builder()));
             }
         };
     }

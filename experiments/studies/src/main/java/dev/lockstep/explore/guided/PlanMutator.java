@@ -23,6 +23,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.workload.ClosedLoop;
@@ -183,7 +184,7 @@ final class PlanMutator {
     Optional<Scenario> build() {
         actions.sort(Comparator.comparing(ScheduledAction::at));
         Scenario child = parent.toBuilder()
-                .faults(new FaultPlan(faults))
+                .faults(allowedFaults())
                 .administration(actions)
                 .build();
         if (!new FaultModel(parent).admits(child)) {
@@ -196,6 +197,10 @@ final class PlanMutator {
         boolean hasFixedDeadline =
                 child.checks().watchdog() != null || child.checks().undecided() != null;
         return hasFixedDeadline ? Optional.empty() : Optional.of(withLaterRecovery(child, later));
+    }
+
+    private FaultPlan allowedFaults() {
+        return new FaultPlan(new AllowedFaults(parent).fit(List.of(), faults));
     }
 
     /**
@@ -218,7 +223,7 @@ final class PlanMutator {
                 fault -> FaultType.of(fault) == FaultType.HEAL ? new Fault.Heal(postponed(fault.at(), later)) : fault);
         Liveness liveness = child.checks().liveness();
         return child.toBuilder()
-                .faults(new FaultPlan(faults))
+                .faults(allowedFaults())
                 .checks(
                         liveness == null
                                 ? child.checks()

@@ -7,6 +7,7 @@ import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Draws;
@@ -134,7 +135,7 @@ public final class StepRecorder implements TriggerListener {
         }
         activeNode = node;
         activeNanos = timeNanos;
-        Counter counter = counter(point, type);
+        Counter counter = counter(point, type, subject);
         counter.count++;
         Replica replica = replicas[node];
         int situation = replica.situationBefore(point, subject, peer, timeNanos);
@@ -157,11 +158,12 @@ public final class StepRecorder implements TriggerListener {
         }
     }
 
-    private Counter counter(TriggerPoint point, String name) {
+    private Counter counter(TriggerPoint point, String name, Object subject) {
         Map<String, Counter> byName = counters.computeIfAbsent(point, unused -> new HashMap<>());
         Counter counter = byName.get(name);
         if (counter == null) {
-            counter = new Counter(new StepType(point, types.accepted(point, name)), all.size());
+            counter = new Counter(
+                    new StepType(point, types.accepted(point, name), subject instanceof ApplicationEvent), all.size());
             byName.put(name, counter);
             all.add(counter);
         }

@@ -11,6 +11,7 @@ import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,6 +126,11 @@ public final class CorpusStore {
                 Sets.difference(new FaultModel(scenario).violated(), new FaultModel(base).violated());
         checkArgument(
                 Collections.disjoint(violated, SAFETY_ASSUMPTIONS), "its faults exceed the protocol's fault model");
+        checkArgument(Objects.equals(scenario.faultModel(), base.faultModel()), "it has another faultModel");
+        checkArgument(
+                plan.pins().has("faults")
+                        || new AllowedFaults(scenario).exceeding().isEmpty(),
+                "its faults exceed faultModel");
         Runner.prepare(scenario, run.seed());
     }
 

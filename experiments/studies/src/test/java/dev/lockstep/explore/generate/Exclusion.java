@@ -53,6 +53,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "kept as the scenario sets them: a limit that suits one protocol and load would kill others at once",
                     "memory",
                     "overrides.memory"),
+            of(ANY, "limits what is generated", "faultModel"),
             of(ANY, "only repeats the runs of earlier releases", "runtimeRevision"),
             of(ANY, "follows from the keys that are generated", "routing"),
             of(ANY, "changes only timing, which slow faults and overrides vary", "costs", "disk", "process"),

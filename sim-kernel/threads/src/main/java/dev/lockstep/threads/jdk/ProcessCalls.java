@@ -39,10 +39,7 @@ public final class ProcessCalls {
     }
 
     private static ProcessExit exitWith(int status) {
-        return GapTracker.examine(
-                new ProcessExit(
-                        "it exits with status " + status, Incarnation.current().justCaught()),
-                status);
+        return GapTracker.examine(new ProcessExit(status, Incarnation.current().justCaught()), status);
     }
 
     @Replaces(Runtime.class)

@@ -1,0 +1,68 @@
+package dev.lockstep.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class IntendedExitsTest {
+
+    private static Scenario jobs(int status, String exit) {
+        return Scenario.fromYaml("""
+                protocol: server
+                options:
+                  mainClass: org.example.toyserver.ToyJob
+                  kinds:
+                    store: {arguments: ['1000000', '0']}
+                    worker: {nodes: 2, arguments: ['300', '%d']}
+                duration: 1s
+                faultModel: {exits: [%s]}
+                """.formatted(status, exit));
+    }
+
+    private static long exits(RunResult result) {
+        assertThat(result.violations()).isEmpty();
+        return result.measures().get("nodeFailures").longValue();
+    }
+
+    @Test
+    void anUnexpectedExitShowsTheSettingThatAllowsIt() {
+        assertThat(Runner.run(jobs(0, ""), 1).violations().get(0).detail())
+                .contains("faultModel: {exits: [{nodes: [worker], status: 0}]}");
+    }
+
+    @Test
+    void aNodeStaysDownAfterAnIntendedExit() {
+        assertThat(exits(Runner.run(jobs(0, "{nodes: [worker], status: 0}"), 1)))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aNodeRestartsAfterTheGivenTime() {
+        assertThat(exits(Runner.run(jobs(3, "{log: 'job is d.ne', restartAfter: 200ms}"), 1)))
+                .isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{status: 0}",
+                "{status: 3, log: other}",
+                "{nodes: [store], status: 3}",
+                "{nodes: [worker-0], status: 3}"
+            })
+    void everyOtherExitFails(String exit) {
+        assertThat(Runner.run(jobs(3, exit), 1).violations().get(0).invariant()).isEqualTo("node-failed");
+    }
+
+    @Test
+    void anExitNeedsAConditionAndKnownNodes() {
+        assertThatThrownBy(() -> jobs(0, "{nodes: [worker]}")).hasMessageContaining("status or log must be set");
+        assertThatThrownBy(() -> jobs(0, "{nodes: [workr], status: 0}")).hasMessageContaining("did you mean worker?");
+    }
+}
