@@ -95,7 +95,8 @@ class RoundTripTest {
 
     static Stream<Object[]> studiedScenarios() {
         return templates(1).map(template -> new Object[] {
-            template, template.equals("server") ? EveryFieldScenarios.UNVARIED : SampleSize.firstSeed()
+            template,
+            List.of("server", "kinds").contains(template) ? EveryFieldScenarios.UNVARIED : SampleSize.firstSeed()
         });
     }
 

@@ -30,6 +30,19 @@ application-checks:
     custom: [{type: dev.lockstep.stored.EveryFieldScenarios$IdleInvariant, settings: {limit: 1}}]
     mutualExclusion: {acquired: locked, released: unlocked, fencing: true, used: written}
     delivery: {sent: published, received: consumed, within: 2s}
+fault-model:
+  protocol: raft
+  duration: 8s
+  workload: {openLoop: {rate: 20, stop: 5s}}
+  randomFaults: {from: 1s, healAt: 4s}
+  faultModel:
+    faults: [pause, kill, partition, clock]
+    except: [kill]
+    nodes: [replicas]
+    maxDown: {replicas: 1}
+    inMemory: [clients]
+    exits: [{nodes: [0], status: 0, log: done, restartAfter: 1s}]
+    clockDrift: 0.01
 disk-faults:
   protocol: raft
   preload: {records: 10}
@@ -174,3 +187,24 @@ server:
   overrides: [{nodes: [0], from: 2s, options: {jars: [classes], arguments: [7001]}}]
   workload: {closedLoop: {thinkTime: 300ms, operations: {keys: {count: 3}}}}
   faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms}]
+kinds:
+  protocol: server
+  nodes: 2
+  options:
+    jars: [classes]
+    service: store
+    kinds:
+      store: {mainClass: Server, arguments: [7000], address: "${each.host}:7000", timeout: 1s, log: {leader: leading}}
+      cache:
+        jars: [classes]
+        variables: {recovers: true}
+        mainClass: Server
+        arguments: [7001]
+        properties: {fixed: "${recovers}"}
+        jvmOptions: [-Xmx1g]
+        environment: {STORE: "${store.address}"}
+        files: {server.conf: "id=${id}\n"}
+        resources: {copy.class: Server.class}
+    client: {className: Client, settings: {port: 7000}}
+  workload: {closedLoop: {thinkTime: 300ms, operations: {keys: {count: 3}}}}
+  faults: [kill: {node: any cache, at: 3s, restartAfter: 100ms}]

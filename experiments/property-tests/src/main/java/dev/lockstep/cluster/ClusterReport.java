@@ -1,6 +1,5 @@
 package dev.lockstep.cluster;
 
-import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.scenario.CheckResult;
@@ -9,6 +8,7 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileNames;

@@ -1,12 +1,12 @@
 package dev.lockstep.property;
 
-import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.CheckText;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +48,6 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .toList();
     }
 
-    
-
     /** Returns the failure of a test in which one of the required checks passed in no run. */
     static Optional<AssertionError> undecided(String title, CheckSummary summary, Predicate<Total> isRequired) {
         List<String> names = summary.checks().stream()
@@ -73,7 +71,9 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
             case Recovery.NAME -> asked.recovery() != null;
             case LinearizableClients.NAME ->
                 asked.linearizability() || check.runs().undecided() > 0;
-            default -> check.runs().undecided() > 0 || ApplicationChecks.names(scenario).contains(check.name());
+            default ->
+                check.runs().undecided() > 0
+                        || ApplicationChecks.names(scenario).contains(check.name());
         };
     }
 

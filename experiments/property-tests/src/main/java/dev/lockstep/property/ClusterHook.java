@@ -58,7 +58,8 @@ public final class ClusterHook implements AroundTryHook {
         Store<Optional<String>> firstFailure = Store.getOrCreate(ClusterHook.class, Lifespan.PROPERTY, Optional::empty);
         if (violation.isEmpty() && !result.isFalsified()) {
             if (firstFailure.get().isEmpty()) {
-                scope.results().forEach(PropertyChecks::add);
+                // a cluster has already required its own invariants
+                scope.results().forEach(run -> PropertyChecks.add(run, List.of()));
             }
             return result;
         }

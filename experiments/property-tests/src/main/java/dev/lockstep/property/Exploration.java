@@ -127,30 +127,25 @@ public final class Exploration {
         int workers = Objects.requireNonNullElse(
                 jobs, isExpensive ? 1 : Runtime.getRuntime().availableProcessors());
         Seeds seeds = Seeds.range(firstSeed, Math.addExact(firstSeed, runs - 1));
-        Hunt hunt = new UntilFailure(new HuntPlan(
-                        scenario,
-                        system.pins(assignments),
-                        StrategyName.GUIDED,
-                        seeds,
-                        null,
-                        HuntPlan.USUAL_DEPTH,
-                        0,
-                        workers))
-                .hunter.run();
+        HuntPlan plan = new HuntPlan(
+                scenario, system.pins(assignments), StrategyName.GUIDED, seeds, null, HuntPlan.USUAL_DEPTH, 0, workers);
+        Hunt hunt = new UntilFailure(plan).hunter.run();
         if (!hunt.findings().isEmpty()) {
             throw failure(hunt.findings().get(0), isExpensive, workers);
         }
         CheckedRuns checked = new CheckedRuns(scenario, hunt.checks());
         checked.requireDecided();
         checked.lines().forEach(ConsoleText.standardOutput()::println);
-        // LEAD: print the line that says what the fault model of `scenario` excluded here
+        plan.exclusions().ifPresent(excluded -> ConsoleText.standardOutput().println("excluded: " + excluded));
         return hunt.checks();
     }
 
     private Scenario scenario() {
         Scenario scenario = system.scenario(assignments);
         for (Class<? extends Invariant> type : invariants) {
-            scenario = scenario.toBuilder().checks(scenario.checks().withInvariant(type)).build();
+            scenario = scenario.toBuilder()
+                    .checks(scenario.checks().withInvariant(type))
+                    .build();
         }
         return scenario;
     }

@@ -1,12 +1,11 @@
 package dev.lockstep.property;
 
-import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.ConsoleText;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -64,10 +63,10 @@ final class PropertyChecks {
     }
 
     /** Counts a run. Outside a property, a run that neither passed nor failed is judged and printed at once. */
-    static void add(Scenario scenario, RunResult result) {
+    static void add(RunResult result, List<String> required) {
         PropertyChecks checks = Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new);
         checks.summary = checks.summary.plus(result.checks());
-        checks.required.addAll(ApplicationChecks.names(scenario));
+        checks.required.addAll(required);
         if (CURRENT.get() == null && result.held() && result.status() != CheckStatus.PASSED) {
             String name = result.scenario() + ", seed " + result.seed();
             checks.undecided(name).ifPresent(failure -> {

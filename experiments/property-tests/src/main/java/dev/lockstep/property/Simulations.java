@@ -4,6 +4,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import java.nio.file.Path;
 import net.jqwik.api.statistics.Statistics;
 
@@ -24,7 +25,7 @@ public final class Simulations {
     public static RunResult check(Scenario scenario, long seed) {
         TriedRuns.add(scenario, seed);
         RunResult result = Runner.run(scenario, seed);
-        PropertyChecks.add(scenario, result);
+        PropertyChecks.add(result, ApplicationChecks.names(scenario));
         if (!result.held()) {
             throw new ViolationError(scenario, seed, result.violations().get(0));
         }

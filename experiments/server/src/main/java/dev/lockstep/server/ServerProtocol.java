@@ -52,6 +52,9 @@ public final class ServerProtocol
 
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
+    /** The fraction of the generated runs of an application that vary preemption and socket buffers. */
+    private static final double UNUSUAL_RUNTIME = 0.1;
+
     @Override
     public String name() {
         return "server";
@@ -207,7 +210,8 @@ public final class ServerProtocol
                 (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
                 (node, process) -> decorated(
                         process,
-                        optionsOf((ServerOptions) setup.options().apply(node).get(0), node)));
+                        optionsOf((ServerOptions) setup.options().apply(node).get(0), node),
+                        setup.cluster()));
     }
 
     private static Launch launch(ServerOptions options, Cluster cluster, int node) {
@@ -279,11 +283,12 @@ public final class ServerProtocol
                         .withShortTransfers(options.shortTransfers())
                         .withDurableNewFiles(options.durableNewFiles())
                         .node(),
-                options);
+                options,
+                cluster);
     }
 
-    private static Node decorated(Node process, ServerOptions options) {
-        return LogEvents.around(new ExitReporter(process), options.log());
+    private static Node decorated(Node process, ServerOptions options, Cluster cluster) {
+        return LogEvents.around(new ExitReporter(process, cluster), options.log());
     }
 
     private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
@@ -414,6 +419,10 @@ public final class ServerProtocol
 
     @Override
     public ServerOptions randomOptions(ServerOptions options, Cluster cluster, KeyedDraw draw) {
+        // these settings mostly test the service, and make it much slower to simulate
+        if (options.nodeKinds().all().size() > 1 && !draw.happens("unusual runtime", UNUSUAL_RUNTIME)) {
+            return options;
+        }
         return options.withRuntime(
                 draw.oneOf("preemption", List.of(0, 0, 3, 30)),
                 draw.oneOf("socket buffer", List.of(512, 8_192, ServerOptions.DEFAULTS.socketBufferBytes())),

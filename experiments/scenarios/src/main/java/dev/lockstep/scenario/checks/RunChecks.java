@@ -258,7 +258,7 @@ public final class RunChecks {
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided));
+            ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided));
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
         }
@@ -276,7 +276,7 @@ ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided
      * @throws InvalidInputException if a check has rejected an event as malformed
      */
     public CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
-if (violation.invariant().equals(FailedCode.OBSERVER)
+        if (violation.invariant().equals(FailedCode.OBSERVER)
                 && violation.getCause() instanceof InvalidInputException malformed) {
             throw malformed;
         }
@@ -288,9 +288,9 @@ if (violation.invariant().equals(FailedCode.OBSERVER)
         return run.cluster().kinds().isEmpty() || run.cluster().clients() > 0
                 ? ledger
                 : ledger.notRunBecause(NO_CLIENTS, OF_OPERATIONS);
-}
+    }
 
-        /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
+    /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
     private List<Invariant> listed() {
         return all.stream()
                 .filter(check ->

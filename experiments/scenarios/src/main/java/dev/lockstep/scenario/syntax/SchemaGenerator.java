@@ -71,9 +71,9 @@ public final class SchemaGenerator {
     /** Adds what {@link KindExpansion} removes. */
     private static void allowKinds(ObjectNode definitions) {
         ObjectNode override = definitions.withObject("/NodeOverride/properties");
-ObjectNode nodes = override.withObjectProperty("nodes");
-nodes.set("items", orName(nodes.get("items")));
-override.set("nodes", orName(nodes));
+        ObjectNode nodes = override.withObjectProperty("nodes");
+        nodes.set("items", orName(nodes.get("items")));
+        override.set("nodes", orName(nodes));
         if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
             kind.putObject(KindExpansion.INCLUDE).put("type", "string");
         }

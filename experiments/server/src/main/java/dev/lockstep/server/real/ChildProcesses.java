@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
@@ -81,15 +82,19 @@ public final class ChildProcesses implements ProcessCluster {
         } catch (IOException e) {
             throw new UnsupportedGuestException("cannot prepare the real processes: " + e);
         }
-        List<Child> started = IntStream.range(0, launches.size())
-                .mapToObj(node -> launch(node, setup.options().apply(node).get(0)))
-                .toList();
-        new StartUp(started, setup.cluster()).await(isStopped);
+        // an application starts with the run, because it needs no request to begin its work
+        IntStream.range(0, launches.size())
+                .filter(node ->
+                        node < setup.cluster().servers() || setup.cluster().isClient(node))
+                .forEach(node -> launch(node, setup.options().apply(node).get(0)));
+        new StartUp(new TreeMap<>(children), setup.cluster()).await(isStopped);
     }
 
     @Override
     public Node node(NodeContext context, Record options, Consumer<Message> inbox) {
-        Child child = context.hostServices().isRestart() ? launch(context.id(), options) : child(context.id());
+        Child child = context.hostServices().isRestart() || !children.containsKey(context.id())
+                ? launch(context.id(), options)
+                : child(context.id());
         return decorator.apply(context.id(), new ChildNode(child, () -> inbox.accept(new ChildNode.Output())));
     }
 
@@ -100,7 +105,8 @@ public final class ChildProcesses implements ProcessCluster {
             children.put(node, child);
             return child;
         } catch (IOException e) {
-            throw new UnsupportedGuestException("cannot start the process of node " + node + ": " + e);
+            throw new UnsupportedGuestException(
+                    "cannot start the process of " + setup.cluster().nameOf(node, "node") + ": " + e);
         }
     }
 

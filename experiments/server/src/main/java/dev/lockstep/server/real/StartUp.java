@@ -6,15 +6,17 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Waits until a new cluster serves, and explains why it does not. */
-record StartUp(List<Child> children, Cluster cluster) {
+record StartUp(SortedMap<Integer, Child> children, Cluster cluster) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** How long the other clients may take after the first. A bound client may have a server that serves no reads. */
@@ -24,16 +26,16 @@ record StartUp(List<Child> children, Cluster cluster) {
     private static final int SHOWN_LINES = 10;
 
     void await(BooleanSupplier isStopped) {
-        List<Child> servers = children.subList(0, cluster.replicas());
-        List<Child> clients = children.subList(cluster.replicas(), cluster.size());
+        Collection<Child> servers = children.headMap(cluster.replicas()).values();
+        Collection<Child> clients = children.tailMap(cluster.replicas()).values();
         long startNanos = System.nanoTime();
         long unservedNanos = startNanos;
         while (!isStopped.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
-            IntStream.range(0, children.size()).forEach(this::requireAlive);
+            children.keySet().forEach(this::requireAlive);
             if (clients.stream().noneMatch(Child::isReady)) {
                 unservedNanos = System.nanoTime();
             }
-            if (children.stream().allMatch(Child::isReady)
+            if (children.values().stream().allMatch(Child::isReady)
                     || System.nanoTime() - unservedNanos > OTHER_CLIENTS.toNanos()) {
                 return;
             } else if (unservedNanos - startNanos > LIMIT.toNanos()) {
@@ -43,13 +45,13 @@ record StartUp(List<Child> children, Cluster cluster) {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        if (!children.stream().allMatch(Child::isReady)) {
+        if (!children.values().stream().allMatch(Child::isReady)) {
             throw notStarted("the run was stopped before it began");
         }
     }
 
     private void requireAlive(int node) {
-        RuntimeException end = children.get(node).end();
+        RuntimeException end = child(node).end();
         if (end instanceof ProcessExit) {
             throw new UnsupportedGuestException(name(node) + " did not start: " + end.getMessage() + log(node));
         } else if (end != null) {
@@ -58,8 +60,8 @@ record StartUp(List<Child> children, Cluster cluster) {
     }
 
     private UnsupportedGuestException notStarted(String summary) {
-        int node = IntStream.range(0, children.size())
-                .filter(id -> !children.get(id).isReady())
+        int node = children.keySet().stream()
+                .filter(id -> !child(id).isReady())
                 .findFirst()
                 .orElse(0);
         String problem = cluster.isReplica(node)
@@ -69,12 +71,16 @@ record StartUp(List<Child> children, Cluster cluster) {
     }
 
     private String name(int node) {
-        return (cluster.isReplica(node) ? "server " : "client ") + node;
+        return cluster.nameOf(node, cluster.isReplica(node) ? "server" : "client");
+    }
+
+    private Child child(int node) {
+        return Objects.requireNonNull(children.get(node));
     }
 
     /** Returns the last lines, after the first error if a long shutdown has followed it. */
     private String log(int node) {
-        List<LogLine> lines = children.get(node).events().stream()
+        List<LogLine> lines = child(node).events().stream()
                 .filter(LogLine.class::isInstance)
                 .map(LogLine.class::cast)
                 .toList();
