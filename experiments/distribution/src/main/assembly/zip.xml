@@ -51,6 +51,7 @@
         <include>sim-kernel/threads/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
         <include>sim-kernel/threads/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
         <include>experiments/studies/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
+        <include>experiments/server/src/main/resources/dev/lockstep/server/services/*.yaml</include>
       </includes>
     </fileSet>
     <fileSet>

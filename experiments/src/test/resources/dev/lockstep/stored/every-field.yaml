@@ -24,6 +24,9 @@ memory:
   memory: {limit: 1MiB, restartAfter: 100ms}
   overrides: [{nodes: [1], memory: {limit: 16KiB}}]
   checks: {leaks: true}
+lock:
+  protocol: raft
+  checks: {mutualExclusion: {}}
 application-checks:
   protocol: raft
   checks:
@@ -189,13 +192,14 @@ server:
   faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms}]
 kinds:
   protocol: server
-  nodes: 2
+  nodes: 3
   options:
     jars: [classes]
     service: store
     kinds:
       store: {mainClass: Server, arguments: [7000], address: "${each.host}:7000", timeout: 1s, log: {leader: leading}}
       cache:
+        nodes: 2
         jars: [classes]
         variables: {recovers: true}
         mainClass: Server
