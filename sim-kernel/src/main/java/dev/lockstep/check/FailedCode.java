@@ -160,6 +160,9 @@ public final class FailedCode {
             if (exit.getCause() != null) {
                 return thrown(NODE, subject, exit.getCause()).nodes(node);
             }
+            if (ProcessExit.isIntended(exit)) {
+                return new InvariantViolation(NODE, String.valueOf(exit.getMessage()), exit).nodes(node);
+            }
             // the call site of an identified exit is the same for every cause
             String site = exit.identity() == null ? location(exit.getStackTrace()) : "";
             return new InvariantViolation(NODE, subject + " ended its process" + site + ": " + exit.getMessage(), exit)

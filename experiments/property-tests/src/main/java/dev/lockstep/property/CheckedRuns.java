@@ -28,7 +28,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
         }
     }
 
-    /** Returns the checks that passed, and a note on each that most runs did not decide. */
+    /** Returns the checks that passed, and a note on each that some run did not decide. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(passed().stream()
@@ -37,8 +37,14 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .collect(Collectors.joining(", ", title() + "no check failed; passed: ", "")));
         summary.checks().stream()
                 .filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
-                        && 2 * check.runs().passed() < check.runs().total())
-                .forEach(check -> lines.add("note: most runs did not decide " + check.name() + ": " + check.reason()));
+                        && check.runs().passed() < check.runs().total())
+                .forEach(check -> lines.add(String.format(
+                        Locale.ROOT,
+                        "note: %s is UNDECIDED in %,d of %,d runs: %s",
+                        check.name(),
+                        check.runs().total() - check.runs().passed(),
+                        check.runs().total(),
+                        check.reason())));
         return lines;
     }
 

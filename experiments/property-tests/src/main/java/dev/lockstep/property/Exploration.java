@@ -136,6 +136,10 @@ public final class Exploration {
         CheckedRuns checked = new CheckedRuns(scenario, hunt.checks());
         checked.requireDecided();
         checked.lines().forEach(ConsoleText.standardOutput()::println);
+        hunt.coverage()
+                .assertions()
+                .unreached()
+                .forEach(name -> ConsoleText.standardOutput().println("note: no run reached " + name));
         plan.exclusions().ifPresent(excluded -> ConsoleText.standardOutput().println("excluded: " + excluded));
         return hunt.checks();
     }

@@ -84,7 +84,7 @@ class ExplorationTest {
         assertThatThrownBy(new CheckedRuns(scenario, never)::requireDecided)
                 .hasMessageContaining("no run decided lock");
         once.requireDecided();
-        assertThat(once.lines()).contains("note: most runs did not decide lock: no event");
+        assertThat(once.lines()).contains("note: lock is UNDECIDED in 2 of 3 runs: no event");
     }
 
     @Test

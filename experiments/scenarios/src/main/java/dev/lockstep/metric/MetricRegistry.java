@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
@@ -176,6 +177,10 @@ public final class MetricRegistry {
      * this.
      */
     private static Metric unregistered(String name) {
+        if (name.startsWith(ExternalSystem.LOG_EVENTS)) {
+            return Metric.count(name, "Log lines that match this pattern of options.log.events.")
+                    .neutral();
+        }
         Metric.Unit unit = Metric.Unit.NUMBER;
         if (name.contains("Millis")) {
             unit = Metric.Unit.MILLIS;

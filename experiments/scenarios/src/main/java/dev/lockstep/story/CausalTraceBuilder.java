@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -67,7 +68,7 @@ final class CausalTraceBuilder {
                     violation.event(),
                     violation.timeNanos(),
                     violation.node(),
-                    violation.invariant().isEmpty()
+                    violation.invariant().isEmpty() || violation.invariant().equals(FailedCode.OBSERVER)
                             ? violation.detail()
                             : violation.invariant() + " is violated: " + violation.summary()));
         }
@@ -170,6 +171,7 @@ final class CausalTraceBuilder {
     private String reason(ObservedEvent observed) {
         Dispatch dispatch = recording.graph().event(observed.event());
         if (dispatch == null
+                || EventFormatter.isIntendedExit(observed.payload())
                 || dispatch.node() != observed.node()
                 || dispatch.from() < 0
                 || dispatch.kind() == Dispatch.Kind.START) {

@@ -66,8 +66,8 @@ record DiagramHeader(
     record Interval(
             int node, long from, long to, boolean isOpen, boolean isUnexplained, String text, List<Long> events) {}
 
-    /** The time and name of the failed check. */
-    record End(long time, String name) {}
+    /** The time and name of the failed check, and whether it failed in an event of a node rather than at the end. */
+    record End(long time, String name, boolean hasNode) {}
 
     static DiagramHeader of(
             Recording recording, List<Dispatch> dispatches, int earlier, List<DiagramEvents.Kind> kinds) {
@@ -111,7 +111,8 @@ record DiagramHeader(
                         ? null
                         : new End(
                                 recording.violatedNanos(violation),
-                                recording.stall().isPresent() ? "progress stopped" : violation.invariant()));
+                                recording.stall().isPresent() ? "progress stopped" : violation.invariant(),
+                                violation.node() >= 0));
     }
 
     private static List<Interval> intervals(

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,16 +112,24 @@ final class EventSelector {
         double laterFaults = 0;
         double laterMajorEvents = 0;
         Multiset<List<Integer>> laterOfApplication = HashMultiset.create();
+        Set<Object> relatedKinds = notables.stream()
+                .filter(observed -> !scope.facts().keys().isEmpty() && sharedValues(observed) > 0)
+                .map(NotableEvents::kindOf)
+                .collect(Collectors.toSet());
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = descriptions.get(i);
-            if (description.weight() == Weight.DETAIL) {
+            boolean isOfApplication = observed.payload() instanceof ApplicationEvent;
+            // if the violation is about one message or token, the node's same events about others only distract
+            if (description.weight() == Weight.DETAIL
+                    || (isOfApplication
+                            && sharedValues(observed) == 0
+                            && relatedKinds.contains(NotableEvents.kindOf(observed)))) {
                 continue;
             }
             boolean isFault = observed.payload() instanceof FaultEvent.Began;
             // a fault is not outdated by the elections that it causes
             double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
-            boolean isOfApplication = observed.payload() instanceof ApplicationEvent;
             // an application's event is outdated only by equally related ones of its node, which may have stalled long
             // ago
             double agePenalty = isOfApplication

@@ -45,7 +45,7 @@ final class NotableEvents {
     }
 
     /** Returns the class of an event, or the name and node of an application's, so that busy nodes do not displace a stalled one. */
-    private static Object kindOf(ObservedEvent observed) {
+    static Object kindOf(ObservedEvent observed) {
         return observed.payload() instanceof ApplicationEvent event
                 ? List.of(event.name(), observed.node())
                 : observed.payload().getClass();

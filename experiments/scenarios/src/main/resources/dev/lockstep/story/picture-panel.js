@@ -76,7 +76,7 @@ async function describe(view) {
   }
   const delay = cause >= 0 && isRemote(run, selected) ? ", sent " + duration(run.time[selected] - run.time[cause]) + " before" : "";
   const isMessage = run.kinds[run.kind[selected]].type === "MESSAGE";
-  const ending = run.violation && selected === run.focus && selected === run.count - 1 ? ["✗ The violation ends the run, possibly before this handler has finished."] : [];
+  const ending = run.violation && selected === run.focus && selected === run.count - 1 ? [run.violation.hasNode ? "✗ The violation ends the run, possibly before this handler has finished." : "✗ The check fails after this event, which is the last of the run."] : [];
   byId("event").hidden = false;
   byId("event-name").textContent = nameOf(run, selected);
   byId("event-time").textContent = "event " + run.number[selected] + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + delay;

@@ -97,7 +97,10 @@ function eventRow(view, { event, text }) {
   const row = button("", () => view.select(event), isAction && notes.length > 0 ? "step fault" : "step");
   const { type, name } = run.kinds[run.kind[event]];
   const title = element("span");
-  if (type === "MESSAGE") {
+  const emitted = hasKinds(run) ? notes.findIndex((note) => note.startsWith("emits ")) : -1;
+  if (emitted >= 0) {
+    title.append(element("b", notes.splice(emitted, 1)[0]));
+  } else if (type === "MESSAGE") {
     const label = element("b", name);
     label.style.color = kindColour(run, event);
     title.append(label, element("code", text.startsWith(name) ? text.slice(name.length) : " " + text));

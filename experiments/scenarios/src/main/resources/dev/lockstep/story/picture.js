@@ -151,8 +151,9 @@ async function begin() {
   followControls(view);
   followKeys(view);
   listOrigins(view);
-  showTab(view, "slice");
   const linked = eventInAddress(run);
+  // the messages of an application are TCP segments, so its events in the causal trace explain more
+  showTab(view, linked < 0 && hasKinds(run) && run.replicas === run.nodes.length ? "summary" : "slice");
   await view.select(linked >= 0 ? linked : run.focus >= 0 ? run.focus : run.count - 1, linked >= 0);
   if (linked < 0) {
     openTimeline(view);

@@ -28,6 +28,11 @@ final class LogEvents implements NodeWrapper {
         return log.events() == null ? process : new LogEvents(process, log.eventPatterns());
     }
 
+    /** Returns the "sometimes" assertion through which an exploration reports a pattern that never matches. */
+    static String assertionOf(String event) {
+        return "log.events." + event;
+    }
+
     @Override
     public Object wrapped() {
         return process;
@@ -57,8 +62,10 @@ final class LogEvents implements NodeWrapper {
         public void emit(ProtocolEvent event) {
             host().emit(event);
             if (event instanceof LogLine line) {
-                patterns.forEach((name, pattern) ->
-                        pattern.groupsIn(line).ifPresent(fields -> host().emit(new ApplicationEvent(name, fields))));
+                patterns.forEach((name, pattern) -> pattern.groupsIn(line).ifPresent(fields -> {
+                    host().sometimes(true, assertionOf(name));
+                    host().emit(new ApplicationEvent(name, fields));
+                }));
             }
         }
     }

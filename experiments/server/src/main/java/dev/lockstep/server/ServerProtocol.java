@@ -319,8 +319,12 @@ public final class ServerProtocol
 
     @Override
     public List<String> sometimesAssertions(ServerOptions options) {
-        return List.copyOf(SometimesScanner.namesIn(
-                new Kinds(options).ofEachKind().stream().flatMap(own -> classPath(own).stream())));
+        List<ServerOptions> kinds = new Kinds(options).ofEachKind();
+        List<String> names =
+                new ArrayList<>(SometimesScanner.namesIn(kinds.stream().flatMap(own -> classPath(own).stream())));
+        kinds.forEach(
+                own -> own.log().eventPatterns().keySet().forEach(event -> names.add(LogEvents.assertionOf(event))));
+        return names;
     }
 
     private static List<Path> classPath(ServerOptions options) {

@@ -10,7 +10,9 @@ import dev.lockstep.explore.Coverage;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Processes;
@@ -149,6 +151,11 @@ final class ApplicationEventsTest {
         RunResult result = Runner.run(scenario(WORKING, "options.log.events.idle=resting"), 1);
 
         assertThat(result.measures()).containsEntry("logEvents.worked", 6L).containsEntry("logEvents.idle", 0L);
+        assertThat(MetricRegistry.of(scenario(WORKING))
+                        .require("logEvents.worked")
+                        .direction())
+                .isEqualTo(Metric.Direction.NEITHER);
+        assertThat(scenario(WORKING).deployment().sometimesAssertions()).contains("log.events.worked");
         assertThat(result.fingerprint()).isEqualTo(Runner.run(scenario(), 1).fingerprint());
         assertThat(LockstepMapper.json().write(scenario().options())).doesNotContain("events");
     }

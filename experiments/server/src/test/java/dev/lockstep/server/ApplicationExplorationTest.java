@@ -61,6 +61,7 @@ final class ApplicationExplorationTest {
     void runsKeepTheirNodesAndAreShort() {
         assertThat(runs("null", 20)).allSatisfy(run -> {
             assertThat(run.nodes()).isEqualTo(5);
+            assertThat(run.checksLinearizability()).isFalse();
             assertThat(run.duration()).isLessThan(Duration.ofSeconds(80));
         });
     }

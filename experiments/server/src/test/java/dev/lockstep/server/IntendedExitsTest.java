@@ -3,11 +3,15 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.story.Recording;
+import dev.lockstep.story.Story;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class IntendedExitsTest {
@@ -40,6 +44,29 @@ final class IntendedExitsTest {
     void aNodeStaysDownAfterAnIntendedExit() {
         assertThat(exits(Runner.run(jobs(0, "{nodes: [worker], status: 0}"), 1)))
                 .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"null, the consumer worker-0 has exited", "400ms, lost: job"})
+    void anIntendedExitHidesNoLoss(String restartAfter, String detail) {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: server
+                options:
+                  mainClass: org.example.toyserver.ToyJob
+                  arguments: ['300', '0']
+                  kinds:
+                    producer: {log: {events: {sent: 'the (?<id>job)'}}}
+                    worker: {log: {events: {received: 'is (?<id>done)'}}}
+                duration: 5s
+                checks: {delivery: {within: 1s}}
+                faultModel: {exits: [{status: 0, restartAfter: %s}]}
+                """.formatted(restartAfter));
+
+        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE)
+                        .story(Story.USUAL_SENTENCES)
+                        .text())
+                .contains("s  producer-0 exits with status 0, as intended", detail)
+                .doesNotContain("Exited");
     }
 
     @Test

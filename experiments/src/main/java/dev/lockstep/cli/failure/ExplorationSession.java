@@ -2,6 +2,7 @@ package dev.lockstep.cli.failure;
 
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.execution.OrderedExecutor;
@@ -169,7 +170,10 @@ final class ExplorationSession implements HuntListener {
         store.write(finding, capsule);
         store.save(explorer.trail(), false);
         progress.close();
-        messages.println("seed " + capsule.seed() + ": " + capsule.violation().invariant() + " is violated");
+        messages.println("seed " + capsule.seed() + ": "
+                + (capsule.violation().invariant().equals(FailedCode.OBSERVER)
+                        ? "a check threw an exception"
+                        : capsule.violation().invariant() + " is violated"));
         messages.flush();
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.data;
 
 import dev.lockstep.node.Internal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,17 @@ public final class Suggestions {
     @Internal
     public static boolean isSameName(String one, String other) {
         return one.equals(other) || bare(one).equals(bare(other));
+    }
+
+    /** Returns whether two names differ only in style, in one character, or in the order of two. That is stricter than {@link #closest}. */
+    @Internal
+    public static boolean isMisspelling(String one, String other) {
+        int distance = EditDistance.between(bare(one), bare(other));
+        return distance <= 1
+                || (distance == 2
+                        && Arrays.equals(
+                                bare(one).chars().sorted().toArray(),
+                                bare(other).chars().sorted().toArray()));
     }
 
     private static String bare(String name) {

@@ -1,5 +1,6 @@
 package dev.lockstep.application;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -9,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class EventSink {
 
-    private static volatile @Nullable Supplier<@Nullable EventSink> source;
+    private static final AtomicReference<@Nullable Supplier<@Nullable EventSink>> SOURCE = new AtomicReference<>();
 
     protected EventSink() {}
 
     /** Sets the function that returns the sink of the calling thread, or null if that thread is not under test. */
     public static void install(Supplier<@Nullable EventSink> ofCallingThread) {
-        source = ofCallingThread;
+        SOURCE.set(ofCallingThread);
     }
 
     static @Nullable EventSink current() {
-        Supplier<@Nullable EventSink> installed = source;
+        Supplier<@Nullable EventSink> installed = SOURCE.get();
         return installed == null ? null : installed.get();
     }
 

@@ -10,11 +10,13 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,6 +35,7 @@ final class ApplicationCheck implements Invariant {
     private final List<Class<? extends ProtocolEvent>> interests;
     private final Map<String, Long> countsByName = new TreeMap<>();
     private final Map<Class<?>, Long> countsByType = new LinkedHashMap<>();
+    private final Set<String> fieldNames = new HashSet<>();
 
     /**
      * Wraps an invariant.
@@ -67,6 +70,7 @@ final class ApplicationCheck implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ApplicationEvent named) {
             countsByName.merge(named.name(), 1L, Long::sum);
+            fieldNames.addAll(named.fields().keySet());
         } else {
             countsByType.merge(event.getClass(), 1L, Long::sum);
         }
@@ -128,18 +132,23 @@ final class ApplicationCheck implements Invariant {
                         event -> mentioned.names().contains(event)
                                 || check.requiredEvents().contains(event))
                 + sum(countsByType, mentioned::includes);
-        if (count > 0) {
-            return Examined.of(count, "events");
-        }
-        List<String> literals = mentioned.names().stream().sorted().toList();
-        String advice = countsByName.keySet().stream()
-                .flatMap(
-                        event -> Suggestions.closest(event, literals)
-                                .map(typo -> "it names " + typo + "; did you mean " + event + "?")
-                                .stream())
-                .findFirst()
-                .orElse("if it needs no other, implement requiredEvents() or examined()");
-        return Examined.nothing("there was no event that its class names" + occurred() + "; " + advice);
+        Optional<String> typo = check.requiredEvents().isEmpty() ? misspelling(mentioned.names()) : Optional.empty();
+        return typo.isEmpty() && count > 0
+                ? Examined.of(count, "events")
+                : Examined.nothing(typo.orElse("there was no event that its class names" + occurred() + ";")
+                        + " implement requiredEvents() to state which events it needs");
+    }
+
+    /** One misspelled name can disable an invariant although its other events occur. */
+    private Optional<String> misspelling(Set<String> literals) {
+        return literals.stream()
+                .filter(literal ->
+                        !countsByName.containsKey(literal) && !fieldNames.contains(literal) && !literal.equals(name))
+                .sorted()
+                .flatMap(literal -> countsByName.keySet().stream()
+                        .filter(event -> !literals.contains(event) && Suggestions.isMisspelling(literal, event))
+                        .map(event -> "it names " + literal + "; did you mean " + event + "? If not,"))
+                .findFirst();
     }
 
     private static <K> long sum(Map<K, Long> counts, Predicate<K> isIncluded) {

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -7,10 +8,10 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
-import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.CustomInvariant;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.FaultAssumptions;
 import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.MutualExclusion;
 import dev.lockstep.scenario.Scenario;
@@ -20,8 +21,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Creates the checks that a scenario adds to those of its protocol: mutual exclusion, delivery and its own invariants. */
 @Internal
@@ -34,13 +37,17 @@ public final class ApplicationChecks {
 
     /** Returns the names under which results list these checks. */
     public static List<String> names(Scenario scenario) {
-        return of(scenario, Optional::empty, true).stream().map(Invariant::name).toList();
+        return of(scenario, Optional::empty, sentNanos -> {}, true).stream()
+                .map(Invariant::name)
+                .toList();
     }
 
     /** Returns how long a run must continue after its faults to show that a message is lost; zero without that check. */
-    public static Duration timeToDecide(Checks checks, Deployment<?> deployment) {
-        Delivery delivery = checks.delivery();
-        return delivery == null ? Duration.ZERO : MissingMessages.timeToDecide(within(delivery, deployment));
+    public static Duration timeToDecide(Scenario scenario, Deployment<?> deployment) {
+        Delivery delivery = scenario.checks().delivery();
+        return delivery == null
+                ? Duration.ZERO
+                : MissingMessages.timeToDecide(within(delivery, deployment).plus(longestDowntime(scenario)));
     }
 
     private static Duration within(Delivery delivery, Deployment<?> deployment) {
@@ -50,13 +57,27 @@ public final class ApplicationChecks {
                         .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
     }
 
+    /** Returns the longest time until a node restarts that has ended its own process. No fault accounts for that time. */
+    private static Duration longestDowntime(Scenario scenario) {
+        FaultAssumptions model = scenario.faultModel();
+        return Stream.concat(
+                        model == null
+                                ? Stream.empty()
+                                : model.exits().stream().map(FaultAssumptions.Exit::restartAfter),
+                        Stream.of(scenario.checks().restartFailedAfter()))
+                .filter(Objects::nonNull)
+                .reduce(Duration.ZERO, Comparators::max);
+    }
+
     /**
      * Creates the checks of one run.
      *
      * @param healed returns, at the end of the run, when its last fault healed
+     * @param onTooShort receives when a missing message was sent that only a longer run can decide on
      * @param isOrdered whether the events of different nodes arrive in causal order
      */
-    static List<Invariant> of(Scenario scenario, Supplier<Optional<Duration>> healed, boolean isOrdered) {
+    static List<Invariant> of(
+            Scenario scenario, Supplier<Optional<Duration>> healed, LongConsumer onTooShort, boolean isOrdered) {
         GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
         List<Supplier<ApplicationCheck>> checks = new ArrayList<>();
         MutualExclusion exclusion = scenario.checks().mutualExclusion();
@@ -65,7 +86,8 @@ public final class ApplicationChecks {
         }
         Delivery delivery = scenario.checks().delivery();
         if (delivery != null) {
-            MissingMessages missing = new MissingMessages(within(delivery, scenario.deployment()), healed);
+            MissingMessages missing = new MissingMessages(
+                    within(delivery, scenario.deployment()).plus(longestDowntime(scenario)), healed, onTooShort);
             checks.add(() ->
                     new ApplicationCheck(new DeliveryCheck(delivery, groups.one(), missing, isOrdered), null, true));
         }

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.checks;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.ProtocolEvent;
@@ -12,11 +13,13 @@ import dev.lockstep.scenario.checks.MissingMessages.Message;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -38,6 +41,7 @@ final class DeliveryCheck implements Invariant {
     private final Map<OrderedStream, NavigableMap<Long, Message>> streams = new HashMap<>();
 
     private final Map<Integer, Long> restartNanos = new HashMap<>();
+    private final Set<String> otherEvents = new HashSet<>();
     private final BitSet consumers = new BitSet();
     private final BitSet down = new BitSet();
     private final List<Undecided> undecided = new ArrayList<>();
@@ -91,6 +95,8 @@ final class DeliveryCheck implements Invariant {
             if (message.isReceived()) {
                 Optional.ofNullable(places.remove(message.id)).ifPresent(place -> checkOrder(message, place));
             }
+        } else if (event instanceof ApplicationEvent other) {
+            otherEvents.add(other.name());
         }
     }
 
@@ -111,7 +117,7 @@ final class DeliveryCheck implements Invariant {
 
     private void receive(Message message, long timeNanos, int node) {
         consumers.set(node);
-        message.lastReceivedNanos = timeNanos;
+        message.receivedNanos.add(timeNanos);
         if (!message.isReceived()) {
             message.receiver = node;
             message.firstReceivedNanos = timeNanos;
@@ -120,6 +126,7 @@ final class DeliveryCheck implements Invariant {
             throw violation("message " + message.id + " was processed " + firstDelivery(message) + ", and again by "
                             + cluster.nameOf(node))
                     .rule("message-duplicated")
+                    .key(message.id)
                     .nodes(IntStream.of(message.receiver, node).distinct().toArray());
         }
     }
@@ -140,6 +147,7 @@ final class DeliveryCheck implements Invariant {
                             + later.id + " was processed " + firstDelivery(later) + ", before " + earlier.id + " "
                             + firstDelivery(earlier))
                     .rule("message-reordered")
+                    .key(earlier.id, later.id)
                     .nodes(IntStream.of(earlier.sender, later.receiver, earlier.receiver)
                             .distinct()
                             .toArray());
@@ -152,17 +160,23 @@ final class DeliveryCheck implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        if (consumers.isEmpty()) {
-            return; // the name of the event may be misspelled
+        if (consumers.isEmpty()
+                && otherEvents.stream().anyMatch(other -> Suggestions.isMisspelling(other, settings.received()))) {
+            return;
         }
-        String obstacle = consumers.stream()
-                .filter(down::get)
-                .mapToObj(node -> "the consumer " + cluster.nameOf(node) + " is down; restart it")
-                .findFirst()
-                .orElse(null);
-        long restartedNanos = restartNanos.values().stream().reduce(0L, Math::max);
-        missing.judge(List.copyOf(messages.values()), restartedNanos, obstacle, endNanos)
+        missing.judge(List.copyOf(messages.values()), likelyCause(), endNanos)
                 .ifPresent(reason -> undecided.add(new Undecided(name(), "the end of the run", 0, reason)));
+    }
+
+    /** Returns a clause for the report of a loss. Once all faults have healed, a node is down only by its own doing. */
+    private String likelyCause() {
+        return consumers.isEmpty()
+                ? "; there has been no event " + settings.received()
+                : consumers.stream()
+                        .filter(down::get)
+                        .mapToObj(node -> "; the consumer " + cluster.nameOf(node) + " has exited")
+                        .findFirst()
+                        .orElse("");
     }
 
     @Override

@@ -3,13 +3,13 @@ package dev.lockstep.scenario.checks;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.scenario.Delivery;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Decides at the end of a run whether the messages that have not arrived are lost, in flight, or possibly either. */
 final class MissingMessages {
@@ -20,10 +20,14 @@ final class MissingMessages {
     /** Acknowledgements can be reordered, so a message that was sent this fraction of the limit later may be ahead. */
     private static final int OVERTAKING_DIVISOR = 10;
 
+    /** A consumer that processes one message more often than this without a fault is stuck, not working off a backlog. */
+    private static final int MAX_DELIVERIES = 3;
+
     private static final int MAX_NAMED = 5;
 
     private final long withinNanos;
     private final Supplier<Optional<Duration>> healed;
+    private final LongConsumer onTooShort;
 
     /** What the events have told about a message. */
     static final class Message {
@@ -32,7 +36,7 @@ final class MissingMessages {
         long sentNanos = NEVER;
         int receiver;
         long firstReceivedNanos = NEVER;
-        long lastReceivedNanos = NEVER;
+        final List<Long> receivedNanos = new ArrayList<>();
 
         /** The position among all first deliveries, several of which can have the same time. */
         long arrival;
@@ -50,7 +54,8 @@ final class MissingMessages {
         }
     }
 
-    MissingMessages(Duration within, Supplier<Optional<Duration>> healed) {
+    MissingMessages(Duration within, Supplier<Optional<Duration>> healed, LongConsumer onTooShort) {
+        this.onTooShort = onTooShort;
         this.withinNanos = within.toNanos();
         this.healed = healed;
     }
@@ -63,11 +68,10 @@ final class MissingMessages {
     /**
      * Returns why the run cannot decide on a missing message; empty if there is none, or all are in flight.
      *
-     * @param restartedNanos the last time at which a node started again, or zero
-     * @param obstacle why messages cannot arrive although the faults may have healed, or null
+     * @param cause a clause that ends the report of a loss
      * @throws InvariantViolation if a message is lost
      */
-    Optional<String> judge(List<Message> all, long restartedNanos, @Nullable String obstacle, long endNanos) {
+    Optional<String> judge(List<Message> all, String cause, long endNanos) {
         List<Message> sent = all.stream()
                 .filter(Message::isSent)
                 .sorted(Comparator.comparingLong(message -> message.sentNanos))
@@ -79,39 +83,43 @@ final class MissingMessages {
         }
         String summary = count(missing, sent) + " missing (" + ids(missing) + "), but ";
         Optional<Duration> faultsEnd = healed.get();
-        if (faultsEnd.isEmpty() || obstacle != null) {
-            return Optional.of(
-                    summary + Objects.requireNonNullElse(obstacle, "a fault never heals; let every fault end"));
+        if (faultsEnd.isEmpty()) {
+            return Optional.of(summary + "a fault never heals; let every fault end");
         }
-        long healedNanos = Math.max(faultsEnd.get().toNanos(), restartedNanos);
-        long dueNanos =
-                Math.min(endNanos - withinNanos, oldestDraining(all, endNanos) - withinNanos / OVERTAKING_DIVISOR);
+        long healedNanos = faultsEnd.get().toNanos();
+        long dueNanos = Math.min(
+                endNanos - withinNanos, oldestDraining(all, healedNanos, endNanos) - withinNanos / OVERTAKING_DIVISOR);
         List<Message> lost = missing.stream()
                 .filter(message -> Math.max(message.sentNanos, healedNanos) <= dueNanos)
                 .toList();
         if (!lost.isEmpty()) {
-            throw violation(lost, sent, endNanos - Math.max(lost.get(0).sentNanos, healedNanos));
+            throw violation(lost, sent, endNanos - Math.max(lost.get(0).sentNanos, healedNanos), cause);
         }
-        return isInFlight(missing.get(0), sent, healedNanos, endNanos)
-                ? Optional.empty()
-                : Optional.of(summary + "the run is too short to call that a loss: it must continue for "
-                        + ApplicationChecks.time(
-                                timeToDecide(Duration.ofNanos(withinNanos)).toNanos())
-                        + " after the faults and any backlog; raise duration, or lower checks.delivery.within");
+        if (isInFlight(missing.get(0), sent, healedNanos, endNanos)) {
+            return Optional.empty();
+        }
+        onTooShort.accept(missing.get(0).sentNanos);
+        return Optional.of(summary + "the run is too short to call that a loss: it must continue for "
+                + ApplicationChecks.time(
+                        timeToDecide(Duration.ofNanos(withinNanos)).toNanos())
+                + " after the faults and any backlog; raise duration, or lower checks.delivery.within");
     }
 
     /**
      * Returns when the oldest message was sent that arrived within the limit before the end, even as a duplicate. Newer
      * ones may be queued behind it. A message without an acknowledgement counts as the newest that has arrived.
      */
-    private long oldestDraining(List<Message> all, long endNanos) {
+    private long oldestDraining(List<Message> all, long healedNanos, long endNanos) {
         long newestNanos = all.stream()
                 .filter(Message::isReceived)
                 .mapToLong(message -> message.sentNanos)
                 .max()
                 .orElse(0);
         return all.stream()
-                .filter(message -> message.isReceived() && message.lastReceivedNanos > endNanos - withinNanos)
+                .filter(message -> message.receivedNanos.stream()
+                        .filter(nanos -> nanos >= healedNanos)
+                        .limit(MAX_DELIVERIES)
+                        .anyMatch(nanos -> nanos > endNanos - withinNanos))
                 .mapToLong(message -> message.isSent() ? message.sentNanos : newestNanos)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -134,14 +142,16 @@ final class MissingMessages {
                 && endNanos - lastNanos <= 2 * gapNanos;
     }
 
-    private static InvariantViolation violation(List<Message> lost, List<Message> sent, long waitedNanos) {
+    private static InvariantViolation violation(
+            List<Message> lost, List<Message> sent, long waitedNanos, String cause) {
         Message first = lost.get(0);
         return new InvariantViolation(
                         Delivery.NAME,
                         count(lost, sent) + " lost: " + ids(lost) + ". The first was sent at "
                                 + ApplicationChecks.time(first.sentNanos) + ", and is still missing after "
-                                + ApplicationChecks.time(waitedNanos) + " without faults")
+                                + ApplicationChecks.time(waitedNanos) + " without faults" + cause)
                 .rule("message-lost")
+                .key(first.id)
                 .nodes(first.sender);
     }
 

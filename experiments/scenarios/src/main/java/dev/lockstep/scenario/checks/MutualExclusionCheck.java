@@ -136,6 +136,7 @@ final class MutualExclusionCheck implements Invariant {
             throw violation("token " + claim.token + " of " + describe(name) + " went to " + holder(first) + " at "
                             + ApplicationChecks.time(first.timeNanos) + ", and again to " + holder(claim))
                     .rule("token-reused")
+                    .key(Long.toString(claim.token))
                     .nodes(first.node, claim.node);
         }
     }
@@ -148,6 +149,7 @@ final class MutualExclusionCheck implements Invariant {
                             + ", although " + cluster.nameOf(highest.node) + " accepted token " + highest.token + " at "
                             + ApplicationChecks.time(highest.timeNanos))
                     .rule("stale-token")
+                    .key(Long.toString(use.token), Long.toString(highest.token))
                     .nodes(IntStream.of(highest.node, use.node).distinct().toArray());
         }
         if (highest == null || use.token > highest.token) {

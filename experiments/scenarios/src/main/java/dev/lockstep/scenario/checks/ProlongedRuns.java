@@ -15,6 +15,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lengthens runs that are too short to decide the {@code progress} check. This is for guests, and for commands that
+ * Lengthens runs that are too short to decide the {@code progress} or {@code delivery} check. This is for guests, and for commands that
  * choose the length of their runs: without it, a store that serves nothing would never fail them.
  */
 @Internal
@@ -62,7 +63,7 @@ public final class ProlongedRuns {
                     .anyMatch(check ->
                             check.name().equals(ExternalSystem.FINAL_READS) && check.status() == CheckStatus.PASSED);
             return violation != null
-                    && (violation.invariant().equals(Watchdog.NAME)
+                    && (List.of(Watchdog.NAME, Delivery.NAME).contains(violation.invariant())
                             || (!wasRead
                                     && List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
                                             .contains(violation.facts().rule())));
@@ -76,11 +77,14 @@ public final class ProlongedRuns {
                                     + DurationText.format(original.duration())
                             : "");
             return Optional.ofNullable(violation)
-                    .map(found -> new InvariantViolation(
-                                    Watchdog.NAME,
-                                    "the run ends in a stall, and fails with " + conditions + ": " + found.detail())
-                            .rule("stall-persists")
-                            .nodes(Ints.toArray(found.facts().nodes())));
+                    .map(found -> found.invariant().equals(Delivery.NAME)
+                            ? found.withDetail(found.detail() + " (in a repeat of the run with " + conditions + ")")
+                            : new InvariantViolation(
+                                            Watchdog.NAME,
+                                            "the run ends in a stall, and fails with " + conditions + ": "
+                                                    + found.detail())
+                                    .rule("stall-persists")
+                                    .nodes(Ints.toArray(found.facts().nodes())));
         }
     }
 

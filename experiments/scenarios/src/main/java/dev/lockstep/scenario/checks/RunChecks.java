@@ -74,6 +74,9 @@ public final class RunChecks {
     private @Nullable Simulation simulation;
     private boolean isStoppedEarly;
 
+    /** When the oldest message was sent that is missing at the end, but not yet lost. */
+    private long missingSinceNanos = Long.MAX_VALUE;
+
     /**
      * Creates the checks.
      *
@@ -236,7 +239,8 @@ public final class RunChecks {
 
     /** Returns whether a completed run was too short to decide a wait that began before this time. */
     public boolean needsLongerRun(Duration before) {
-        return !isStoppedEarly && progress != null && progress.needsLongerRun(before);
+        return !isStoppedEarly
+                && (missingSinceNanos < before.toNanos() || (progress != null && progress.needsLongerRun(before)));
     }
 
     private List<Undecided> undecidedParts(Invariant check) {
@@ -333,7 +337,11 @@ public final class RunChecks {
     }
 
     private void addOfApplication(boolean isOrdered) {
-        ApplicationChecks.of(run.scenario(), () -> run.healing().healedCompletely(run.allFaults()), isOrdered)
+        ApplicationChecks.of(
+                        run.scenario(),
+                        () -> run.healing().healedCompletely(run.allFaults()),
+                        sentNanos -> missingSinceNanos = Math.min(missingSinceNanos, sentNanos),
+                        isOrdered)
                 .forEach(check -> add(check, null));
     }
 

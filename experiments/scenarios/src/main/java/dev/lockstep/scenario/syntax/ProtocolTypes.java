@@ -2,6 +2,7 @@ package dev.lockstep.scenario.syntax;
 
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -36,7 +37,8 @@ public final class ProtocolTypes {
         }
     };
 
-    private static final String EVENTS = "dev/lockstep/application/Events";
+    private static final List<String> APPLICATION_CLASSES =
+            List.of("dev/lockstep/application/Events", ProtocolCode.name(ApplicationEvent.class));
 
     /** Wrapper messages, which have the kind name of the message that they contain. */
     private static final List<String> WRAPPERS = List.of(
@@ -76,7 +78,7 @@ public final class ProtocolTypes {
         loader = protocol.getClassLoader();
         isComplete = code.isComplete();
         hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
-                || code.classes().stream().anyMatch(file -> file.name().equals(EVENTS));
+                || code.classes().stream().anyMatch(file -> APPLICATION_CLASSES.contains(file.name()));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {

@@ -14,7 +14,6 @@ import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.ReplicaEvent;
 import dev.lockstep.replication.ReplicationProtocol;
 import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.LiveOptions;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Protocols;
@@ -66,7 +65,6 @@ public final class ScenarioValidation {
         checkAdministration(scenario, deployment);
         checkRandomAdministration(scenario);
         ControllerValidation.check(scenario, deployment);
-        InvariantClasses.of(scenario);
     }
 
     private static void checkHealthIsKnown(Scenario scenario, Deployment<?> deployment) {

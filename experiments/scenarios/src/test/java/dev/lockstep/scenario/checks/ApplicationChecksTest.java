@@ -19,6 +19,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.ScriptedApplication;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.story.Recording;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -94,14 +95,18 @@ class ApplicationChecksTest {
             | 500ms 1 received id=a; 3s 1 received id=b | | PASSED |
             | 3s 1 received id=b | | FAILED | 1 of 2 acknowledged messages is lost: a
             | 3s 1 recieved id=b | | UNDECIDED | did you mean recieved?
-            within: 1m | 3s 1 received id=b | | UNDECIDED | raise duration
-            | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 20s}} | UNDECIDED | raise duration
+            within: 1h | 3s 1 received id=b | | UNDECIDED | raise duration
+            | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 20s}} | FAILED | in a repeat of the run with duration=1m
             | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 2s}} | FAILED | lost
             | 3s 1 received id=b | {kill: {node: 2, at: 4s}} | UNDECIDED | never heals
             | 3s 1 received id=b | {trigger: {when: TIMEOUT, nodes: [1], inject: [{pause: {node: 2, lasts: 1s}}]}} | FAILED | lost
-            | 3s 1 received id=b | {trigger: {when: TIMEOUT, nodes: [1], inject: [{pause: {node: 2, lasts: 14s}}]}} | UNDECIDED | raise
-            | 3s 1 received id=a; 25s 1 received id=a | | UNDECIDED | backlog
-            | 3s 1 received id=a; 25s 1 received id=unacknowledged | | UNDECIDED | backlog
+            | 3s 1 received id=b | {trigger: {when: TIMEOUT, nodes: [1], inject: [{pause: {node: 2, lasts: 14s}}]}} | FAILED | in a repeat
+            | 3s 1 received id=a; 25s 1 received id=a | | FAILED | in a repeat
+            | 3s 1 received id=a; 25s 1 received id=unacknowledged | | FAILED | in a repeat
+            | 3s 1 reserved id=b | | FAILED | without faults; there has been no event received
+            within: 1h | 3s 1 other | | UNDECIDED | no event received
+            | 3s 1 received id=a; 8s 1 received id=a; 9s 1 received id=a; 25s 1 received id=a | | FAILED | missing after 28s
+            | 3s 1 received id=a; 25s 1 received id=a; 31s 1 received id=b | | UNDECIDED | backlog
             duplicates: false | 3s 1 received id=a; 4s 2 received id=a | | FAILED | by node 1 at 3s, and again by node 2
             order: true | 3s 1 received id=a; 4s 1 received id=b; 5s 1 received id=a | | PASSED |
             order: true | 3s 1 received id=b; 4s 1 received id=a | | FAILED | sent message a before b
@@ -126,13 +131,42 @@ class ApplicationChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, -1, 30s, PASSED", "100, 7, 30s, FAILED", "100, 7, 5s, UNDECIDED", "1000, -1, 30s, PASSED"})
+    @CsvSource({"100, -1, 30s, PASSED", "100, 7, 30s, FAILED", "100, 7, 5s, FAILED", "1000, -1, 30s, PASSED"})
     void aProducerThatNeverStopsHidesNoLoss(int serviceMillis, int lost, String duration, CheckStatus status) {
         String script = IntStream.range(0, 400)
                 .mapToObj(id -> (10 + id * 100) + "ms 0 sent id=" + id
                         + (id == lost ? "" : ";" + (260 + id * serviceMillis) + "ms 1 received id=" + id))
                 .collect(Collectors.joining(";"));
         assertVerdict(scenario("delivery: {}", script, "duration=" + duration), status, null);
+    }
+
+    @Test
+    void theTraceOfALossShowsThatMessageAndNoOtherOfItsSender() {
+        Scenario scenario = scenario("delivery: {}", "1s 0 sent id=a; 2s 0 sent id=b; 3s 1 received id=b");
+
+        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE)
+                        .story(8)
+                        .text())
+                .contains("node 0 emits sent id=a", "received id=b")
+                .doesNotContain("sent id=b");
+    }
+
+    @Test
+    void anEventOfAnyProtocolFiresATriggerByItsName() {
+        String kill = "{trigger: {when: EMIT, type: acquired, nth: 1, inject: [{kill: {node: self}}]}}";
+
+        assertVerdict(
+                scenario("mutualExclusion: {}", "1s 0 acquired; 2s 1 acquired", faults(kill)),
+                CheckStatus.PASSED,
+                null);
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, faults: [" + kill + "]}"))
+                .hasMessageContaining("type=acquired is unknown");
+    }
+
+    @Test
+    void aStoredScenarioIsReadWithoutItsInvariants() {
+        assertThat(scenario("custom: [org.example.Absent]", "").checks().custom())
+                .hasSize(1);
     }
 
     @Test
@@ -148,7 +182,10 @@ class ApplicationChecksTest {
     @Test
     void unorderedEventsDecideOnlyLosses() {
         List<Invariant> checks = ApplicationChecks.of(
-                scenario("mutualExclusion: {}, delivery: {order: true}", ""), () -> Optional.of(Duration.ZERO), false);
+                scenario("mutualExclusion: {}, delivery: {order: true}", ""),
+                () -> Optional.of(Duration.ZERO),
+                nanos -> {},
+                false);
         for (Invariant check : checks) {
             List.of(0, 1).forEach(node -> check.observe(1, node, new ApplicationEvent("acquired", Map.of())));
             check.observe(1, 0, new ApplicationEvent("sent", Map.of("id", "a")));
@@ -208,6 +245,8 @@ class ApplicationChecksTest {
             FewVotes | limit: 1 | 1s 0 voted | PASSED |
             FewVotes | limit: 1 | 1s 0 voted; 2s 1 voted | FAILED | node 1 voted too often
             FewVotes | limit: 1 | 1s 0 vote; 2s 0 tick | UNDECIDED | it names voted; did you mean vote?
+            FewVotes | limit: 1 | 1s 0 voted; 2s 0 wieght | UNDECIDED | it names weight; did you mean wieght?
+            FewVotes | limit: 2 | 1s 0 voted weight=1; 2s 0 weights | PASSED |
             FewVotes | limit: 1 | 1s 0 voted weight=x | FAILED | an error in the invariant, not in the system
             Ticks | requiredEvents: [] | 1s 0 tick | PASSED |
             Ticks | requiredEvents: [] | 1s 0 voted | UNDECIDED | no event that its class names

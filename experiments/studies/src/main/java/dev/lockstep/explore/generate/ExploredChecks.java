@@ -43,6 +43,7 @@ final class ExploredChecks {
     private static final List<String> PINS_OF_QUIET_RUNS = List.of(
             "faults", "randomFaults", "pauses", "workload", "duration", "checks.recovery", "checks.synchronousHop");
 
+    private final Scenario base;
     private final Checks requested;
     private final boolean endsQuietly;
 
@@ -65,6 +66,7 @@ final class ExploredChecks {
     record Plan(Checks checks, Duration horizon) {}
 
     ExploredChecks(Scenario base, Pins pins) {
+        this.base = base;
         this.requested = base.checks();
 
         this.endsQuietly =
@@ -74,8 +76,9 @@ final class ExploredChecks {
         // order
         boolean declined =
                 requested.hasSetLinearizability() && !base.deployment().hasExecutionOrder();
-        this.linearizability =
-                requested.linearizability() || (!declined && base.deployment().isLinearizable());
+        boolean hasNoOperations = base.clients() == 0 && !base.cluster().kinds().isEmpty();
+        this.linearizability = requested.linearizability()
+                || (!declined && !hasNoOperations && base.deployment().isLinearizable());
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
@@ -150,7 +153,7 @@ final class ExploredChecks {
         Plan plan = planOfProtocol(deployment, model, healed, hop);
         return new Plan(
                 plan.checks().withApplicationChecksOf(requested),
-                Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(requested, deployment)));
+                Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(base, deployment)));
     }
 
     private Plan planOfProtocol(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {

@@ -160,7 +160,7 @@ final class RecoveryPhase {
                             clusters.base().duration(),
                             settled()
                                     .plus(Comparators.max(
-                                            tail(), ApplicationChecks.timeToDecide(plan.checks(), deployment)))));
+                                            tail(), ApplicationChecks.timeToDecide(clusters.base(), deployment)))));
         }
         Duration loadStop = ending == Ending.SILENT ? times.healAt() : settled().plus(tail());
         Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
