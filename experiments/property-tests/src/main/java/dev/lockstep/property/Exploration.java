@@ -136,10 +136,11 @@ public final class Exploration {
         CheckedRuns checked = new CheckedRuns(scenario, hunt.checks());
         checked.requireDecided();
         checked.lines().forEach(ConsoleText.standardOutput()::println);
-        hunt.coverage()
-                .assertions()
-                .unreached()
-                .forEach(name -> ConsoleText.standardOutput().println("note: no run reached " + name));
+        List<String> unreached = hunt.coverage().assertions().unreached();
+        if (!unreached.isEmpty()) {
+            ConsoleText.standardOutput()
+                    .println(Abridge.oneLine("note: never true or matched: " + String.join("; ", unreached)));
+        }
         plan.exclusions().ifPresent(excluded -> ConsoleText.standardOutput().println("excluded: " + excluded));
         return hunt.checks();
     }
