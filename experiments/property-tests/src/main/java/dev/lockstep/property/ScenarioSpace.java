@@ -22,7 +22,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.shrink.ClusterSimplifier;
 import dev.lockstep.shrink.Frame;
 import dev.lockstep.shrink.NetworkSimplifier;

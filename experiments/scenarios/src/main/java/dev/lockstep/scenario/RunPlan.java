@@ -8,7 +8,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

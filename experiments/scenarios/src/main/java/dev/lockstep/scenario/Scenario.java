@@ -26,7 +26,7 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.protocol.Places;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.syntax.PlacementNotes;
 import dev.lockstep.scenario.syntax.ScenarioValidation;
 import dev.lockstep.workload.KeyOwnership;

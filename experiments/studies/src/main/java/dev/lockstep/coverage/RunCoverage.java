@@ -9,7 +9,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;

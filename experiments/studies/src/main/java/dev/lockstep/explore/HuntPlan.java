@@ -5,7 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -116,14 +116,14 @@ public record Pins(List<String> assignments) {
     /** Returns whether any duration in these options is pinned. */
     @Internal
     public boolean hasTimeoutOf(Record options) {
-        return FaultModel.durations(options).keySet().stream().anyMatch(path -> has(OPTIONS + "." + path));
+        return ProtocolTimeouts.durations(options).keySet().stream().anyMatch(path -> has(OPTIONS + "." + path));
     }
 
     /** Returns these pins plus a pin for every duration in these options. */
     @Internal
     public Pins withTimeoutsOf(Record options) {
         List<String> all = new ArrayList<>();
-        FaultModel.durations(options)
+        ProtocolTimeouts.durations(options)
                 .forEach((path, value) -> all.add(OPTIONS + "." + path + "=" + DurationText.format(value)));
         all.addAll(assignments);
         return new Pins(all);

@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.MutualExclusion;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,8 +47,7 @@ public final class ApplicationChecks {
     private static Duration within(Delivery delivery, Deployment<?> deployment) {
         return Objects.requireNonNullElseGet(
                 delivery.within(),
-                () -> Collections.max(FaultModel.timeouts(deployment))
-                        .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
+                () -> Collections.max(ProtocolTimeouts.of(deployment)).multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.Collections;
 
@@ -31,7 +32,7 @@ final class DerivedDeadlines {
         if (!deployment.clientsGiveUp()) {
             return new Recovery.Allowance(deployment.backlogOrder(), Duration.ZERO, null);
         }
-        Duration grace = Collections.max(FaultModel.timeouts(deployment)).multipliedBy(GRACE_TIMEOUTS);
+        Duration grace = Collections.max(ProtocolTimeouts.of(deployment)).multipliedBy(GRACE_TIMEOUTS);
         return new Recovery.Allowance(
                 deployment.backlogOrder(),
                 run.healing().lastEffect().orElse(Duration.ZERO).plus(grace),

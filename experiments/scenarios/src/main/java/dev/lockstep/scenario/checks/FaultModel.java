@@ -9,22 +9,22 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.node.Internal;
-import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.faults.ClockDrift;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Renewals;
 import dev.lockstep.workload.Workload;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,9 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +49,6 @@ public final class FaultModel {
 
     /** The recovery time, in timeouts, that is allowed to a protocol without a liveness bound of its own. */
     private static final int TIMEOUTS_TO_RECOVER = 60;
-
-    private static final double MAX_DRIFT = 0.3;
-    private static final double MILLION = 1e6;
 
     /** An assumption that a scenario may violate. Those from {@link #HEALING} on apply only if it checks liveness. */
     public enum Assumption {
@@ -133,42 +128,6 @@ public final class FaultModel {
         return retryRound().multipliedBy(TIMEOUTS_TO_RECOVER).plus(healed);
     }
 
-    /**
-     * Returns the largest tolerated drift {@code d} of one fault, if {@code k} faults overlap on one clock and
-     * {@code k} on another in the opposite direction: {@code (1 + k d) / (1 - k d) = 1 + tolerated}, rounded down.
-     */
-    public static double maxDriftPartsPerMillion(Deployment<?> deployment, int faults) {
-        return maxDriftPartsPerMillion(deployment.toleratedClockDrift(), faults);
-    }
-
-    static double maxDriftPartsPerMillion(double tolerated, int faults) {
-        return Math.floor(Math.min(MAX_DRIFT, tolerated / (2 + tolerated) / Math.max(1, faults)) * MILLION);
-    }
-
-    /** Returns the declared timeouts, or else all positive durations in the options, or else one second. */
-    public static List<Duration> timeouts(Deployment<?> deployment) {
-        List<Duration> timeouts = new ArrayList<>(deployment.timeouts());
-        if (timeouts.isEmpty()) {
-            timeouts.addAll(durations(deployment.options()).values());
-        }
-        timeouts.removeIf(timeout -> timeout.isNegative() || timeout.isZero());
-        return timeouts.isEmpty() ? List.of(Duration.ofSeconds(1)) : timeouts;
-    }
-
-    /** Returns the durations in an options record, by dotted path. */
-    public static SortedMap<String, Duration> durations(Record options) {
-        SortedMap<String, Duration> found = new TreeMap<>();
-        for (RecordComponent component : RecordClass.of(options.getClass()).components()) {
-            Object value = RecordClass.value(options, component);
-            if (value instanceof Duration duration) {
-                found.put(component.getName(), duration);
-            } else if (value instanceof Record nested) {
-                durations(nested).forEach((path, duration) -> found.put(component.getName() + "." + path, duration));
-            }
-        }
-        return found;
-    }
-
     private boolean meets(Assumption assumption) {
         Duration hop = scenario.checks().synchronousHop();
         boolean safetyOnly = hop == null && deadline().isEmpty();
@@ -238,13 +197,13 @@ public final class FaultModel {
                 && (other.healed().isPresent() || other.scenario.nodes() >= scenario.nodes());
     }
 
-    /** Returns the shortest of the {@link #timeouts}. */
+    /** Returns the shortest of the {@link ProtocolTimeouts}. */
     public Duration shortestTimeout() {
-        return Collections.min(timeouts(deployment));
+        return Collections.min(ProtocolTimeouts.of(deployment));
     }
 
     private Duration retryRound() {
-        return Collections.max(timeouts(deployment)).plus(environment.hop());
+        return Collections.max(ProtocolTimeouts.of(deployment)).plus(environment.hop());
     }
 
     private Optional<Duration> deadline() {
@@ -300,7 +259,7 @@ public final class FaultModel {
         int replicas = groups.one().replicas();
         return byGroup.values().stream()
                 .map(own -> Stream.concat(own.stream(), ofMachines.stream()).toList())
-                .allMatch(clocks -> excessDrift(
+                .allMatch(clocks -> ClockDrift.excess(
                                 clocks, plan, scenario.duration(), replicas, deployment.toleratedClockDrift())
                         .isEmpty());
     }
@@ -313,49 +272,6 @@ public final class FaultModel {
         Deployment<?> deployment = scenario.deployment();
         return deployment.toleratedClockDrift() < 1
                 && deployment.capabilities().declares().clockDrift();
-    }
-
-    /**
-     * Returns the first set of overlapping clock faults under which clocks drift apart faster than tolerated; empty if
-     * there is none.
-     *
-     * @param clocks the clock faults of the plan that target one range of {@code replicas} consecutive ids
-     */
-    public static List<NodeFault.Clock> excessDrift(
-            List<NodeFault.Clock> clocks, FaultPlan plan, Duration duration, int replicas, double tolerated) {
-        FaultEnds ends = new FaultEnds(plan);
-        Function<Fault, Duration> end = fault -> Objects.requireNonNullElse(ends.of(fault), duration);
-        return clocks.stream()
-                .flatMap(clock -> Stream.of(clock.at(), end.apply(clock)))
-                .distinct()
-                .sorted()
-                .map(time -> clocks.stream()
-                        .filter(clock -> clock.at().compareTo(time) <= 0 && time.compareTo(end.apply(clock)) < 0)
-                        .toList())
-                .filter(active -> !isTolerated(active, replicas, tolerated))
-                .findFirst()
-                .orElse(List.of());
-    }
-
-    /**
-     * Returns whether simultaneous drifts stay within the tolerance. Drifts on one clock add up, and a drift that
-     * targets a role may hit the fastest or the slowest clock.
-     */
-    private static boolean isTolerated(List<NodeFault.Clock> active, int replicas, double tolerated) {
-        double[] drifts = new double[replicas];
-        double fastest = MILLION;
-        double slowest = MILLION;
-        for (NodeFault.Clock clock : active) {
-            if (clock.node().isRole()) {
-                fastest += Math.max(0, clock.driftPartsPerMillion());
-                slowest += Math.min(0, clock.driftPartsPerMillion());
-            } else {
-                drifts[clock.node().id() % replicas] += clock.driftPartsPerMillion();
-            }
-        }
-        fastest += Arrays.stream(drifts).max().orElseThrow();
-        slowest += Arrays.stream(drifts).min().orElseThrow();
-        return fastest <= Math.nextUp(slowest * (1 + tolerated));
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.QuorumConnectivity;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

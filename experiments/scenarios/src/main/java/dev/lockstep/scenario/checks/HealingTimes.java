@@ -9,6 +9,7 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

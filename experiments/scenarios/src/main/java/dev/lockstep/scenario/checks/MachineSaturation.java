@@ -13,6 +13,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -71,7 +72,7 @@ final class MachineSaturation {
         this.network = network;
         this.intervalNanos = SLOT_NANOS * Math.max(1, cluster.replicas() / REPLICAS_PER_SLOT);
         this.noticeableNanos = Suppliers.memoize(() -> Math.max(
-                Collections.min(FaultModel.timeouts(scenario.deployment())).toNanos() / DELAYS_PER_TIMEOUT,
+                Collections.min(ProtocolTimeouts.of(scenario.deployment())).toNanos() / DELAYS_PER_TIMEOUT,
                 Math.round(2 * new Environment(scenario).unsharedWorkNanos())));
     }
 

@@ -19,6 +19,7 @@ import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
@@ -348,11 +349,11 @@ final class ProgressCheck implements ProgressLimits {
         /** If the protocol declares no timeouts, every duration in its options counts as one, so that guess is capped. */
         private static Duration longestTimeout(Scenario scenario, Duration watchdog) {
             Deployment<?> deployment = scenario.deployment();
-            Duration timeout = Collections.max(FaultModel.timeouts(deployment));
+            Duration timeout = Collections.max(ProtocolTimeouts.of(deployment));
             for (ReplicaSettings replica :
                     ReplicaSettings.ofOverridden(scenario).values()) {
                 for (Deployment<?> other : replica.deployments().values()) {
-                    timeout = Comparators.max(timeout, Collections.max(FaultModel.timeouts(other)));
+                    timeout = Comparators.max(timeout, Collections.max(ProtocolTimeouts.of(other)));
                 }
             }
             Duration cap = deployment.timeouts().isEmpty() ? watchdog.dividedBy(ROUNDS_TO_STARVE) : Duration.ofDays(1);

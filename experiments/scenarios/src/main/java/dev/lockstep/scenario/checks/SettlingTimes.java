@@ -3,6 +3,7 @@ package dev.lockstep.scenario.checks;
 import com.google.common.collect.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,6 +10,8 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.FaultEnds;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +55,7 @@ final class Slowdowns {
         endWithFaults = RuntimeFeature.SLOWDOWNS_END.isIn(scenario.effectiveRevision());
         cluster = Suppliers.memoize(scenario::cluster);
         environment = Suppliers.memoize(() -> new Environment(scenario));
-        negligible = Suppliers.memoize(() -> Collections.max(FaultModel.timeouts(scenario.deployment())));
+        negligible = Suppliers.memoize(() -> Collections.max(ProtocolTimeouts.of(scenario.deployment())));
     }
 
     /** Returns whether a fault, or one that it may inject, slows work down. */

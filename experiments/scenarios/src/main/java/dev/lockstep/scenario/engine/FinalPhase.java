@@ -10,7 +10,7 @@ import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.ExternalSystem.Faults;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.Environment;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,8 +47,8 @@ record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration 
         } else if (components.plan().faults().faults().isEmpty()) {
             return Faults.NONE;
         }
-        Duration recovery = Collections.max(FaultModel.timeouts(components.deployment()))
-                .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
+        Duration recovery =
+                Collections.max(ProtocolTimeouts.of(components.deployment())).multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
         return healed.plus(recovery).compareTo(scenario.duration()) <= 0 ? Faults.SETTLED : Faults.HEALED;
     }
 

@@ -19,7 +19,7 @@ import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class ClusterMeasurements {
             return (replica, slowdown) -> false;
         }
         Map<Integer, ReplicaSettings> overridden = ReplicaSettings.ofOverridden(scenario);
-        long timeoutNanos = Collections.max(FaultModel.timeouts(deployment)).toNanos();
+        long timeoutNanos = Collections.max(ProtocolTimeouts.of(deployment)).toNanos();
         return (replica, slowdown) -> {
             ReplicaSettings own = overridden.get(replica);
             CostModel costs = own == null ? scenario.costs() : own.costs();

@@ -19,6 +19,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ClockDrift;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -220,7 +221,7 @@ final class ExcessFaults {
             return Stream.empty();
         }
         double tolerated = deployment.toleratedClockDrift();
-        List<NodeFault.Clock> excess = FaultModel.excessDrift(
+        List<NodeFault.Clock> excess = ClockDrift.excess(
                 clocks,
                 new FaultPlan(List.copyOf(clocks)).and(new FaultPlan(heals)),
                 scenario.duration(),

@@ -22,7 +22,7 @@ import dev.lockstep.scenario.RandomAdministration;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.Preload;
 import java.time.Duration;

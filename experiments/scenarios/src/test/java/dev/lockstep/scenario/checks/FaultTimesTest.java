@@ -9,6 +9,7 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.FaultEnds;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

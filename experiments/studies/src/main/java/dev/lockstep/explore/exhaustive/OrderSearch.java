@@ -19,7 +19,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.store.Capsule;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -5,7 +5,7 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ClockDrift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ClockDriftGenerator {
 
     /** Returns clock faults for an interval. No other fault may add drift during that interval. */
     static List<Fault> between(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
-        double maxDrift = Math.min(MAX_REVERSIBLE_DRIFT, FaultModel.maxDriftPartsPerMillion(deployment, 1));
+        double maxDrift = Math.min(MAX_REVERSIBLE_DRIFT, ClockDrift.maxPartsPerMillion(deployment, 1));
         double drift = draw.happens("fast", 0.7) ? maxDrift : -maxDrift;
         List<Fault> faults = new ArrayList<>();
         for (int node = 0; node < deployment.cluster().replicas(); node++) {

@@ -22,8 +22,8 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.AllowedFaults;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.faults.ClockDrift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -379,7 +379,7 @@ public final class FaultCatalog {
                 slot.at(),
                 slot.lasts(),
                 slot.timeouts("step", HALF, 5).multipliedBy(sign),
-                sign * FaultModel.maxDriftPartsPerMillion(deployment, 1));
+                sign * ClockDrift.maxPartsPerMillion(deployment, 1));
     }
 
     private List<FaultVariant> dataLoss(Row row, String detail, Function<Slot, Fault> generator) {

@@ -5,7 +5,7 @@ import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ClockDrift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ final class FaultIntensityGenerator {
                 slowFactor,
                 clocks,
                 scale.sample(draw, "step", 0.5, 5),
-                driftElsewhere ? 0 : FaultModel.maxDriftPartsPerMillion(deployment, clocks),
+                driftElsewhere ? 0 : ClockDrift.maxPartsPerMillion(deployment, clocks),
                 count("partitions", 40),
                 count("degradations", 20),
                 draw.oneOf("loss", List.of(0.1, 0.3, 1.0)),

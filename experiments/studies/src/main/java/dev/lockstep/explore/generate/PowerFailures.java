@@ -11,7 +11,7 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.AllowedFaults;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.lockstep.explore.generate;
 
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
 public record TimeoutScale(Duration shortest, Duration longest) {
 
     public static TimeoutScale of(Deployment<?> deployment) {
-        List<Duration> timeouts = FaultModel.timeouts(deployment);
+        List<Duration> timeouts = ProtocolTimeouts.of(deployment);
         return new TimeoutScale(Collections.min(timeouts), Collections.max(timeouts));
     }
 

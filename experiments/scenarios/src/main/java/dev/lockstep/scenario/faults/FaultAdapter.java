@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.faults;
 
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
@@ -38,7 +38,7 @@ record FaultAdapter(
         if (fault instanceof Trigger trigger) {
             return narrowed(trigger);
         } else if (fault instanceof NodeFault.Clock clock && clockDrift != null) {
-            double max = FaultModel.maxDriftPartsPerMillion(clockDrift, 1);
+            double max = ClockDrift.maxPartsPerMillion(clockDrift, 1);
             double drift = Math.max(-max, Math.min(max, clock.driftPartsPerMillion()));
             return Stream.<Fault>of(new NodeFault.Clock(clock.node(), clock.at(), clock.lasts(), Duration.ZERO, drift))
                     .filter(any -> drift != 0);

@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.faults;
 
 import dev.lockstep.fault.DataFault;
 import dev.lockstep.fault.Fault;
@@ -215,8 +215,7 @@ public final class AllowedFaults {
             return trigger.inject().stream().allMatch(injected -> isAllowed(injected, trigger.nodes()));
         } else if (fault instanceof NodeFault.Clock clock && model.clockDrift() != null) {
             return clock.step().isZero()
-                    && Math.abs(clock.driftPartsPerMillion())
-                            <= FaultModel.maxDriftPartsPerMillion(model.clockDrift(), 1)
+                    && Math.abs(clock.driftPartsPerMillion()) <= ClockDrift.maxPartsPerMillion(model.clockDrift(), 1)
                     && mayTarget(clock.node(), watched);
         } else if (fault instanceof NodeFault onNode) {
             return areWithin(List.of(onNode.node()), watched, targets(type));

@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.faults;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -59,7 +59,7 @@ public final class FaultEnds {
     }
 
     /** Returns those of {@code faults} that end at or before {@code time}. */
-    List<Fault> endingBy(Duration time, List<Fault> faults) {
+    public List<Fault> endingBy(Duration time, List<Fault> faults) {
         return faults.stream()
                 .filter(fault -> {
                     Duration end = of(fault);

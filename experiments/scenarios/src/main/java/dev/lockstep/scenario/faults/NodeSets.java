@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.faults;
 
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.GroupRole;

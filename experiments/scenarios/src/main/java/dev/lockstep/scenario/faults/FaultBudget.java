@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.faults;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -9,7 +9,7 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.scenario.FaultAssumptions;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.NodeSets.Victim;
+import dev.lockstep.scenario.faults.NodeSets.Victim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -58,7 +58,7 @@ final class FaultBudget {
         this.plan = plan;
         this.ends = new FaultEnds(plan);
         this.catchUpNanos = CATCH_UP_TIMEOUTS
-                * Collections.max(FaultModel.timeouts(scenario.deployment())).toNanos();
+                * Collections.max(ProtocolTimeouts.of(scenario.deployment())).toNanos();
         // omitting the drift of one clock can exceed the protocol's bound, if it compensated for another
         double ofProtocol = scenario.deployment().toleratedClockDrift();
         this.toleratedDrift = model.clockDrift() != null
@@ -83,7 +83,7 @@ final class FaultBudget {
         if (fault instanceof NodeFault.Clock clock) {
             List<NodeFault.Clock> all = new ArrayList<>(clocks);
             all.add(clock);
-            return !FaultModel.excessDrift(all, plan, NEVER, sets.ids().all().size(), toleratedDrift)
+            return !ClockDrift.excess(all, plan, NEVER, sets.ids().all().size(), toleratedDrift)
                             .contains(clock)
                     && clocks.add(clock);
         }

@@ -1,0 +1,7 @@
+/** What a scenario's faults may be and when they end. {@link dev.lockstep.scenario.faults.AllowedFaults} applies its {@code faultModel}. */
+@Internal
+@NullMarked
+package dev.lockstep.scenario.faults;
+
+import dev.lockstep.node.Internal;
+import org.jspecify.annotations.NullMarked;
