@@ -37,6 +37,9 @@ public record NodeKinds(List<Kind> all) {
     /** Options that may define kinds. */
     public interface Source {
         NodeKinds nodeKinds();
+
+        /** Returns whether the first kind is declared to be a service, and not merely listed first. */
+        boolean declaresService();
     }
 
     public NodeKinds {

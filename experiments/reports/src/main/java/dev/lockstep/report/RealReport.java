@@ -56,7 +56,9 @@ public final class RealReport {
             report.gap().textOnly(new Timeline(real.succeededPerSecond(), real.decisions()).lines(real.faults()));
         }
         addChanges(report, real);
-        report.section(COMPARISON).table(metrics.rows());
+        if (!RunReport.isApplication(real.asRunResult())) {
+            report.section(COMPARISON).table(metrics.rows());
+        }
         ResourceTables.addTo(report, real, comparison.virtual().result());
         addChecks(report.gap().notes(metrics.differences()).gap(), comparison);
         return report;
@@ -73,7 +75,9 @@ public final class RealReport {
         report.notes(List.of(LatencyCorrelation.of(real).text())).notes(new LeakText(real).sentences());
         report.notes(CryptographyNote.of(real)).notes(FaultNotes.ofLogEvents(real.measures()));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
-        report.section("Metrics").table(summary(real));
+        if (!RunReport.isApplication(real.asRunResult())) {
+            report.section("Metrics").table(summary(real));
+        }
         addCharts(report, real, null);
         ResourceTables.addTo(report, real, null);
         return addChanges(report, real);

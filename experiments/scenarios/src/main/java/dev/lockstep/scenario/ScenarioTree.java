@@ -21,6 +21,7 @@ import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import dev.lockstep.scenario.syntax.KindExpansion;
 import dev.lockstep.scenario.syntax.LocationExpansion;
+import dev.lockstep.scenario.syntax.ScenarioValidation;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Routing;
@@ -346,6 +347,7 @@ public final class ScenarioTree {
         if (file != null) {
             RelativeFiles.resolve(rest, file);
         }
+        ScenarioValidation.requireNamedNodes(rest.path("faultModel"));
         Scenario bound = FaultExpansion.bindOver(base, rest);
         return bound.toBuilder()
                 .unset(Objects.requireNonNullElse(unset, bound.unset())

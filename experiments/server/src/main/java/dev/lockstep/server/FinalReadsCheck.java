@@ -44,12 +44,14 @@ final class FinalReadsCheck implements Invariant {
 
     private final Cluster cluster;
     private final Duration phase;
+    private final int spareServers;
     private final FinalHistory history;
     private final List<Undecided> undecided = new ArrayList<>();
     private final Map<Long, Write> pendingWrites = new TreeMap<>();
     private final SortedMap<String, Key> keys = new TreeMap<>();
     private final Map<Integer, String> lastErrors = new TreeMap<>();
     private final BitSet responded = new BitSet();
+    private final BitSet exited = new BitSet();
     private final ObservedFaults observedFaults = new ObservedFaults();
     private final Map<Integer, LastLines> logs = new TreeMap<>();
     private @Nullable LogLine lastWarning;
@@ -59,7 +61,7 @@ final class FinalReadsCheck implements Invariant {
     private long phaseStartNanos;
     private long phaseEndNanos;
     private boolean isInterrupted;
-    private boolean hasProcessFailed;
+    private long lastExitNanos = Long.MIN_VALUE;
     private boolean hasServerStopped;
     private boolean isLinearizable;
     private boolean isReading;
@@ -71,7 +73,9 @@ final class FinalReadsCheck implements Invariant {
         final SortedMap<Integer, FinalRead> lastReads = new TreeMap<>();
     }
 
-    FinalReadsCheck(Cluster cluster, Duration phase) {
+    /** Takes the number of servers that may be down without the others losing their quorum. */
+    FinalReadsCheck(Cluster cluster, Duration phase, int spareServers) {
+        this.spareServers = spareServers;
         this.cluster = cluster;
         this.phase = phase;
         this.history = new FinalHistory(cluster);
@@ -117,9 +121,9 @@ final class FinalReadsCheck implements Invariant {
             key(read.key()).lastReads.put(read.server(), read);
         } else if (event instanceof FinalReadFailed failed) {
             lastErrors.put(failed.server(), failed.reason());
-        } else if (event instanceof NodeLifecycle.Failed) {
-            // the exit of an application excuses no server
-            hasProcessFailed |= node < cluster.servers() || cluster.isClient(node);
+        } else if (event instanceof NodeLifecycle.Failed && (node < cluster.servers() || cluster.isClient(node))) {
+            exited.set(node);
+            lastExitNanos = timeNanos;
         } else if (event instanceof NodeLifecycle.Crashed) {
             hasServerStopped |= node < cluster.servers();
         } else if (event instanceof LogLine line && node < cluster.servers()) {
@@ -191,9 +195,13 @@ final class FinalReadsCheck implements Invariant {
                     .forEach(write -> key(write.operation().key()).writes.add(write));
             keys.forEach(this::requireSomeOrder);
         }
-        int silent = responded.nextClearBit(0);
-        // a scenario that tolerates failed processes may leave them down
-        boolean isOwed = (faults == Faults.NONE || faults == Faults.SETTLED) && !hasProcessFailed && !isInterrupted;
+        // a scenario that tolerates exits may leave those processes down
+        int silent = IntStream.range(0, cluster.servers())
+                .filter(server -> !responded.get(server) && !exited.get(server))
+                .findFirst()
+                .orElse(cluster.servers());
+        boolean isOwed =
+                (faults == Faults.NONE || faults == Faults.SETTLED) && !mayExitsSilenceOthers() && !isInterrupted;
         if (isOwed && silent < cluster.servers() && lastErrors.containsKey(silent)) {
             boolean hadFaults = faults == Faults.SETTLED;
             throw violation(nameOf(silent) + " served no final read, although "
@@ -202,6 +210,13 @@ final class FinalReadsCheck implements Invariant {
                     .rule(hadFaults ? ExternalSystem.NOT_RECOVERED : ExternalSystem.UNAVAILABLE)
                     .nodes(silent);
         }
+    }
+
+    /** Returns whether a client has exited, or so many servers or one so recently that the rest may be unable to serve. */
+    private boolean mayExitsSilenceOthers() {
+        return exited.length() > cluster.servers()
+                || exited.cardinality() > spareServers
+                || lastExitNanos > phaseStartNanos - phase.toNanos();
     }
 
     private String nameOf(int server) {

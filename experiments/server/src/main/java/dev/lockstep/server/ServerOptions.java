@@ -213,6 +213,13 @@ public record ServerOptions(
         return new Kinds(this).ids();
     }
 
+    @Override
+    public boolean declaresService() {
+        return service != null
+                || !client.className().isEmpty()
+                || (kinds != null && kinds.values().stream().anyMatch(kind -> kind.address() != null));
+    }
+
     /** Returns the JVM options of a node. */
     public JvmOptions jvmOptionsOf(int node, int servers) {
         return JvmOptions.parse(jvmOptions(Placeholders.of(this, node, servers)));

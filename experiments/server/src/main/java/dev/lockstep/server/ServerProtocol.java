@@ -332,7 +332,8 @@ public final class ServerProtocol
     public List<Invariant> invariants(ServerOptions options, Cluster cluster) {
         Kinds kinds = new Kinds(options);
         Invariant forbidden = new ForbiddenLogLines(node -> kinds.logOf(node).forbidden(), cluster);
-        Invariant finalReads = new FinalReadsCheck(cluster, options.finalReads());
+        Invariant finalReads =
+                new FinalReadsCheck(cluster, options.finalReads(), voters(options, cluster) - quorum(options, cluster));
         String leader = kinds.logOf(0).leader();
         return leader.isEmpty()
                 ? List.of(forbidden, finalReads)
@@ -382,10 +383,13 @@ public final class ServerProtocol
 
     @Override
     public int quorum(ServerOptions options, Cluster cluster) {
-        int voters = options.voters().isEmpty()
+        return options.quorum() == 0 ? voters(options, cluster) / 2 + 1 : options.quorum();
+    }
+
+    private static int voters(ServerOptions options, Cluster cluster) {
+        return options.voters().isEmpty()
                 ? servers(options, cluster)
                 : options.voters().size();
-        return options.quorum() == 0 ? voters / 2 + 1 : options.quorum();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.lockstep.server;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Pins;
@@ -9,13 +12,24 @@ import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.shrink.ShrinkLimits;
+import dev.lockstep.shrink.ShrinkListener;
+import dev.lockstep.shrink.Shrinker;
+import dev.lockstep.shrink.Shrunk;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -30,7 +44,7 @@ final class ApplicationExplorationTest {
                 options:
                   mainClass: org.example.toyserver.ToyJob
                   arguments: ['1000000', '0']
-                  kinds: {store: {nodes: 3, timeout: 2s}, worker: {nodes: 2}}
+                  kinds: {store: {nodes: 3, timeout: 2s, address: store-0}, worker: {nodes: 2}}
                 duration: 10s
                 faultModel: %s
                 """.formatted(faultModel));
@@ -55,6 +69,88 @@ final class ApplicationExplorationTest {
                             .map(FaultType::of))
                     .contains(FaultType.PAUSE, FaultType.KILL, FaultType.PARTITION);
         }
+    }
+
+    @Test
+    void everyFaultThatCanHurtAnApplicationOccursInFiftyRuns() {
+        List<Scenario> runs = runs("null", 50);
+
+        assertThat(faults(runs)
+                        .filter(fault -> fault.targets().stream().anyMatch(node -> node.id() >= 3))
+                        .map(FaultType::of))
+                .contains(
+                        FaultType.STOP,
+                        FaultType.DISK_ERRORS,
+                        FaultType.CLOCK,
+                        FaultType.SLOW,
+                        FaultType.RESET_CONNECTION,
+                        FaultType.ONE_WAY);
+        assertThat(faults(runs)
+                        .filter(LinkFault.Partition.class::isInstance)
+                        .map(fault -> fault.targets().size()))
+                .as("a worker is cut off from the service, or from the other worker")
+                .contains(4, 2);
+        assertThat(runs.stream().flatMap(ApplicationExplorationTest::simultaneousVictims))
+                .contains(Set.of(0, 1, 2), Set.of(3, 4));
+    }
+
+    private static Stream<Set<Integer>> simultaneousVictims(Scenario run) {
+        return faults(List.of(run))
+                .filter(NodeFault.class::isInstance)
+                .collect(groupingBy(
+                        Fault::at, mapping(fault -> fault.targets().get(0).id(), toSet())))
+                .values()
+                .stream();
+    }
+
+    private static Stream<Integer> losingWrites(Scenario base) {
+        Strategy strategy = StrategyName.GUIDED.on(base, Pins.NONE);
+        return faults(LongStream.rangeClosed(1, 40).mapToObj(strategy::scenario).toList())
+                .filter(fault -> fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.KEEP)
+                .map(fault -> fault.targets().get(0).id());
+    }
+
+    @Test
+    void onlyTheServiceIsSparedPowerFailures() {
+        assertThat(losingWrites(application("null"))).containsOnly(3, 4);
+        assertThat(losingWrites(application("{faults: [crash]}"))).containsAnyOf(0, 1, 2);
+    }
+
+    @Test
+    void aKindIsNotSparedForBeingListedFirst() {
+        Scenario peers = Scenario.fromYaml(
+                "{protocol: server, options: {mainClass: org.example.toyserver.ToyJob, kinds: {a: {}, b: {}}}}");
+
+        assertThat(losingWrites(peers)).containsOnly(0, 1);
+    }
+
+    @Test
+    void runsWithoutClientsDoNotCheckLinearizability() {
+        assertThat(runs("null", 5))
+                .noneMatch(run -> run.clients() > 0 || run.checks().linearizability());
+    }
+
+    @Test
+    void aFaultIsTriedAloneOnAnotherNodeOfItsKindAndEarlier() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: server
+                options:
+                  mainClass: org.example.application.TakingTurns
+                  kinds: {worker: {nodes: 2, arguments: ['${id}']}}
+                checks: {mutualExclusion: {}}
+                duration: 10s
+                faults:
+                  - clock: {node: 0, at: 1200ms, lasts: 8s, step: 1s}
+                  - clock: {node: 1, at: 1200ms, lasts: 8s, step: 1s}
+                  - pause: {node: 0, at: 5200ms, lasts: 1s}
+                """);
+        Violation violation = Runner.run(scenario, 1).violations().get(0);
+
+        Shrunk shrunk = new Shrinker(new ShrinkLimits(5, Duration.ofDays(1), 1))
+                .shrink(scenario, 1, violation, ShrinkListener.NONE);
+
+        assertThat(shrunk.capsule().resolvedScenario().faults())
+                .isEqualTo(FaultPlan.fromYaml("- pause: {node: 1, at: 1200ms, lasts: 1s}"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.protocol.ClientEvent;
@@ -72,11 +73,34 @@ final class ServerDiagnosisTest {
     }
 
     private static FinalReadsCheck afterAWarning(Faults faults) {
-        FinalReadsCheck check = new FinalReadsCheck(new Cluster(2, 1), Duration.ofSeconds(1));
+        FinalReadsCheck check = new FinalReadsCheck(new Cluster(2, 1), Duration.ofSeconds(1), 0);
         check.observe(0, 0, new LogLine(LogLine.Level.WARN, "peers", "main", "unknown host nod-1"));
         check.observe(0, 2, new LogLine(LogLine.Level.ERROR, "stderr", "operation", "get failed"));
         check.observe(0, 2, new ExternalSystem.FinalPhaseDue(faults, true, 1, List.of(0, 1, 2)));
         return check;
+    }
+
+    private static FinalReadsCheck withSilentServers(long exitSeconds, int... exited) {
+        FinalReadsCheck check = new FinalReadsCheck(new Cluster(3, 1), Duration.ofSeconds(1), 1);
+        for (int server : exited) {
+            check.observe(Duration.ofSeconds(exitSeconds).toNanos(), server, new NodeLifecycle.Failed("it exits"));
+        }
+        check.observe(
+                Duration.ofSeconds(9).toNanos(),
+                3,
+                new ExternalSystem.FinalPhaseDue(Faults.NONE, false, 1, List.of(0, 1, 2, 3)));
+        for (int server = 0; server < 3; server++) {
+            check.observe(Duration.ofSeconds(9).toNanos(), 3, new FinalReadEvent.FinalReadFailed(server, "refused"));
+        }
+        return check;
+    }
+
+    @Test
+    void anExitExcusesOtherServersOnlyIfItIsRecentOrCostsTheQuorum() {
+        assertThatThrownBy(() -> withSilentServers(1, 0).finish(1))
+                .hasMessageContaining("server 1 served no final read");
+        withSilentServers(9, 0).finish(1);
+        withSilentServers(1, 0, 1).finish(1);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.lockstep.shrink;
 
 import com.google.common.collect.Iterators;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -14,6 +16,7 @@ import dev.lockstep.workload.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -153,6 +156,9 @@ final class Descent {
 
     /** Spends runs only on removing steps until few are left, for systems whose runs are too slow to try every pass. */
     void removeStepsFirst(CandidateRunner runner) {
+        Duration first = Steps.firstBegin(scenario);
+        exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
+        keepOne(1, first, runner);
         int before;
         do {
             before = Steps.count(scenario);
@@ -160,6 +166,30 @@ final class Descent {
             removeBackwards(runner);
         } while (Steps.count(scenario) > Shrinker.READABLE_STEPS
                 && (Steps.count(scenario) < before || removeWithOtherSeed(runner)));
+        keepOne(Shrinker.READABLE_STEPS, first, runner);
+    }
+
+    /**
+     * Tries each of the latest faults of an application alone, and then at an earlier time. The other faults may only have
+     * decided which node had a role, such as the holder of a lock, so it is tried on each node of its kind.
+     */
+    private void keepOne(int latest, Duration earlier, CandidateRunner runner) {
+        if (scenario.cluster().kinds().isEmpty() || Steps.count(scenario) <= 1) {
+            return;
+        }
+        Scenario from = scenario;
+        Stream<Scenario> single = from.faults().faults().stream()
+                .filter(fault -> FaultType.of(fault) != FaultType.HEAL)
+                .sorted(Comparator.comparing(Fault::at).reversed())
+                .limit(latest)
+                .flatMap(fault -> Steps.alone(fault, fault.at(), from));
+        if (acceptFirst(single.map(this::candidate), runner, horizonNanos())) {
+            Fault only = scenario.faults().faults().get(0);
+            long horizonNanos = horizonNanos() - only.at().minus(earlier).toNanos();
+            if (only.at().compareTo(earlier) > 0) {
+                acceptFirst(Steps.alone(only, earlier, scenario).map(this::candidate), runner, horizonNanos);
+            }
+        }
     }
 
     /**

@@ -4,8 +4,10 @@ import com.google.common.collect.Streams;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.control.ControllerConfig.Recorded;
 import dev.lockstep.control.Decision;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -27,6 +29,9 @@ import java.util.stream.Stream;
 
 /** Utilities for the steps of a scenario, which are its faults, administrative actions and recorded decisions. */
 final class Steps {
+
+    /** The number of nodes of a kind on which a fault is tried. */
+    private static final int MAX_ALTERNATIVES = 3;
 
     private Steps() {}
 
@@ -76,6 +81,26 @@ final class Steps {
     /** Returns scenarios that each lack all steps of one kind, such as all crashes, most frequent kind first. */
     static Stream<Scenario> withoutKinds(Scenario scenario) {
         return byKind(inOrder(scenario), Step::kind).map(removed -> without(removed, scenario));
+    }
+
+    /** Returns scenarios with only this fault, at the given time: as it is, then on each other node of its target's kind. */
+    static Stream<Scenario> alone(Fault fault, Duration at, Scenario scenario) {
+        Stream<Fault> others = fault.targets().stream()
+                .limit(1)
+                .filter(target -> !target.isRole())
+                .flatMap(target -> scenario.cluster().kindOf(target.id()).stream()
+                        .flatMap(kind -> kind.ids().stream().limit(MAX_ALTERNATIVES))
+                        .map(NodeTarget::node)
+                        .filter(other -> !fault.targets().contains(other))
+                        .map(other -> fault.aimed(node -> node.equals(target) ? other : node)));
+        return Stream.concat(Stream.of(fault), others)
+                .flatMap(aimed -> RecordEdit.with((Record) aimed, "at", at).stream())
+                .flatMap(only -> built(scenario.toBuilder().faults(new FaultPlan(List.of((Fault) only)))).stream());
+    }
+
+    /** Returns the start time of the first step, or zero if there is none. */
+    static Duration firstBegin(Scenario scenario) {
+        return inOrder(scenario).stream().map(Step::at).findFirst().orElse(Duration.ZERO);
     }
 
     /** Groups items by kind, largest group first. */

@@ -47,7 +47,8 @@ public final class ApplicationChecks {
     private static Duration within(Delivery delivery, Deployment<?> deployment) {
         return Objects.requireNonNullElseGet(
                 delivery.within(),
-                () -> Collections.max(ProtocolTimeouts.of(deployment)).multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
+                () -> Collections.max(ProtocolTimeouts.of(deployment))
+                        .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER));
     }
 
     /**

@@ -47,8 +47,8 @@ record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration 
         } else if (components.plan().faults().faults().isEmpty()) {
             return Faults.NONE;
         }
-        Duration recovery =
-                Collections.max(ProtocolTimeouts.of(components.deployment())).multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
+        Duration recovery = Collections.max(ProtocolTimeouts.of(components.deployment()))
+                .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
         return healed.plus(recovery).compareTo(scenario.duration()) <= 0 ? Faults.SETTLED : Faults.HEALED;
     }
 

@@ -10,6 +10,7 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.scenario.FaultAssumptions;
 import dev.lockstep.scenario.Scenario;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +37,10 @@ public final class AllowedFaults {
 
     /** The fewest nodes that still have a majority without one of them. */
     private static final int MIN_COPIES = 3;
+
+    private static final List<List<FaultType>> SIMILAR = List.of(
+            List.of(FaultType.CRASH, FaultType.KILL, FaultType.STOP),
+            List.of(FaultType.PARTITION, FaultType.ISOLATE, FaultType.ONE_WAY));
 
     private final Scenario scenario;
     private final FaultAssumptions model;
@@ -150,7 +156,7 @@ public final class AllowedFaults {
     /** Describes in one line what exploration does not generate; empty if it has no such limit. */
     public Optional<String> exclusions() {
         List<String> parts = new ArrayList<>();
-        addIfAny(parts, "faults other than ", model.faults());
+        addIfAny(parts, similarToListed() + "all faults other than ", model.faults());
         addIfAny(parts, "the faults ", model.except());
         addIfAny(parts, "faults of nodes other than ", model.nodes());
         model.maxDown().forEach((name, limit) -> parts.add("more than " + limit + " of " + name + " down at once"));
@@ -158,20 +164,50 @@ public final class AllowedFaults {
         if (model.clockDrift() != null) {
             parts.add("clock steps, and drift above " + model.clockDrift());
         }
-        if (omitsPowerFailures() && allows(FaultType.CRASH)) {
-            parts.add("crashes that lose unsynced writes, unless faultModel.faults lists crash");
+        if (sparesServicePowerFailures() && allows(FaultType.CRASH, List.of(NodeTarget.node(0)))) {
+            parts.add("crashes of " + sets.ids().one().kinds().names().get(0)
+                    + " that lose unsynced writes, unless faultModel.faults lists crash");
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
     }
 
-    /** Returns whether the scenario has kinds of node other than its service. */
+    /** Names the kinds of fault that are not listed, although the name of a listed one may seem to cover them. */
+    private String similarToListed() {
+        return SIMILAR.stream()
+                .filter(kinds -> kinds.stream().anyMatch(type -> model.faults().contains(type.key())))
+                .flatMap(List::stream)
+                .filter(type -> !isListed(type))
+                .map(type -> type.key() + ", ")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns whether the scenario has several kinds of node. */
     public static boolean hasApplication(Scenario scenario) {
         return NodeKinds.of(scenario.options()).all().size() > 1;
     }
 
-    /** Power failures mostly find the bugs of a service, so the exploration of an application has them only on request. */
-    public boolean omitsPowerFailures() {
-        return hasApplication(scenario) && !model.faults().contains(FaultType.CRASH.key());
+    /** Returns the first id of the application in a group. If no service is declared, all kinds belong to it. */
+    public int firstOfApplication() {
+        Cluster one = sets.ids().one();
+        return hasApplication(scenario)
+                        && scenario.options() instanceof NodeKinds.Source kinds
+                        && !kinds.declaresService()
+                ? 0
+                : one.servers();
+    }
+
+    /** Returns whether a target is always a node of the application, if a trigger that watches these nodes injects it. */
+    public boolean isOfApplication(NodeTarget node, List<NodeTarget> watched) {
+        BitSet application = sets.replicas();
+        application.clear(0, firstOfApplication());
+        return areWithin(List.of(node), watched, application);
+    }
+
+    /** A service's own bugs would hide those of its application, so it loses unsynced writes only on request. */
+    public boolean sparesServicePowerFailures() {
+        return hasApplication(scenario)
+                && firstOfApplication() > 0
+                && !model.faults().contains(FaultType.CRASH.key());
     }
 
     private static void addIfAny(List<String> parts, String prefix, List<String> names) {

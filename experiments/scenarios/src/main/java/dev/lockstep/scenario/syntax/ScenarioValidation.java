@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.CommonRoles;
@@ -67,6 +68,20 @@ public final class ScenarioValidation {
         checkRandomAdministration(scenario);
         ControllerValidation.check(scenario, deployment);
         InvariantClasses.of(scenario);
+    }
+
+    /** Rejects the limits of a fault model that do not say to which nodes they apply. */
+    public static void requireNamedNodes(JsonNode faultModel) {
+        JsonNode maxDown = faultModel.path("maxDown");
+        if (maxDown.isNumber()) {
+            throw new IllegalArgumentException("faultModel.maxDown=" + maxDown
+                    + " must name a kind of node, or all replicas: maxDown: {replicas: " + maxDown + "}");
+        }
+        JsonNode inMemory = faultModel.path("inMemory");
+        if (inMemory.isBoolean()) {
+            throw new IllegalArgumentException("faultModel.inMemory=" + inMemory
+                    + " must list kinds of node, or all replicas: inMemory: [replicas]");
+        }
     }
 
     private static void checkHealthIsKnown(Scenario scenario, Deployment<?> deployment) {

@@ -11,6 +11,7 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.NodeKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,30 +19,50 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Generates the faults of a run that tests an application on a service. Once the service has started, a few steps pause,
- * kill or isolate the application's nodes in turn, mostly until their sessions have expired. Some steps follow an event of the
- * application, some use another kind of fault, and some make the service fail over.
+ * kill or isolate the application's nodes in turn, mostly until their sessions have expired. Then the other kinds of fault take turns.
+ * Some steps follow an event of the application, hit a whole kind of node, or make the service fail over or lose its quorum.
  */
 final class ApplicationFaultGenerator {
 
     /** Consecutive seeds favour these in turn, so that the first few runs try each. */
     private static final List<FaultType> MAIN = List.of(FaultType.PARTITION, FaultType.KILL, FaultType.PAUSE);
 
+    /** Consecutive seeds use these in turn in their third step. The number of entries is coprime to that of {@link #MAIN}. */
+    private static final List<FaultType> FURTHER = List.of(
+            FaultType.CRASH,
+            FaultType.CLOCK,
+            FaultType.RESET_CONNECTION,
+            FaultType.PARTITION,
+            FaultType.STOP,
+            FaultType.CRASH,
+            FaultType.DISK_ERRORS,
+            FaultType.ONE_WAY,
+            FaultType.SLOW,
+            FaultType.RESET_CONNECTION,
+            FaultType.DEGRADE);
+
+    /** The faults whose effect depends most on the moment at which they begin. */
+    private static final Set<FaultType> AFTER_EVENTS = EnumSet.of(
+            FaultType.PARTITION, FaultType.KILL, FaultType.PAUSE, FaultType.CRASH, FaultType.RESET_CONNECTION);
+
     /** The faults that a service is known to survive. */
     private static final List<FaultType> OF_SERVICE =
             List.of(FaultType.KILL, FaultType.PAUSE, FaultType.ISOLATE, FaultType.STOP, FaultType.CRASH);
 
     private static final double HALF = 0.5;
-    private static final int MIN_STEPS = 2;
+    private static final int OPENING_STEPS = 2;
     private static final int MAX_STEPS = 6;
     private static final double ON_SERVICE = 0.35;
-    private static final double OTHER_KIND = 0.3;
+    private static final double SEVERAL_NODES = 0.25;
 
     private final long seed;
     private final KeyedDraw run;
     private final FaultCatalog catalog;
+    private final NodeKinds kinds;
     private final FaultTiming times;
     private final TimeoutScale timeout;
     private final SortedMap<StepType, Integer> stepCounts;
@@ -63,11 +84,12 @@ final class ApplicationFaultGenerator {
         this.seed = seed;
         this.run = new KeyedDraw(seed, "explore", "application", 0);
         this.catalog = catalog;
+        this.kinds = cluster.kinds();
         this.times = times;
         this.timeout = new TimeoutScale(times.scale().longest(), times.scale().longest());
         this.stepCounts = stepCounts;
-        this.service = IsolationGenerator.nodes(0, cluster.servers());
-        this.application = IsolationGenerator.nodes(cluster.servers(), cluster.replicas());
+        this.service = IsolationGenerator.nodes(0, catalog.firstOfApplication());
+        this.application = IsolationGenerator.nodes(service.size(), cluster.replicas());
         this.variants = catalog.variants().stream()
                 .filter(variant ->
                         !FaultCatalog.selectsItsNodes(variant.targets().get(0)))
@@ -79,7 +101,7 @@ final class ApplicationFaultGenerator {
         Duration at = times.healAt()
                 .plus(run.rarely("during startup") ? timeout.sample(run, "from", 0.1, 1) : sample(run, "from", 1.2, 2));
         Duration end = at;
-        long steps = MIN_STEPS + run.below("steps", MAX_STEPS - MIN_STEPS + 1);
+        long steps = OPENING_STEPS + Math.max(1, run.below("steps", MAX_STEPS - OPENING_STEPS + 1));
         for (int step = 0; step < steps; step++) {
             KeyedDraw draw = new KeyedDraw(seed, "explore", "application step", step);
             Duration until = add(step, draw, at);
@@ -92,11 +114,10 @@ final class ApplicationFaultGenerator {
 
     /** Adds one step, and returns its end. */
     private Duration add(int step, KeyedDraw draw, Duration at) {
-        boolean isOpening = step < MIN_STEPS;
-        boolean isOnService = (isOpening ? step == 0 && isWarmedUp() : draw.happens("service", ON_SERVICE))
+        boolean isOnService = (step <= OPENING_STEPS ? step == 0 && isWarmedUp() : draw.happens("service", ON_SERVICE))
                 || usable(application, any -> true).isEmpty();
         List<NodeTarget> side = isOnService && !usable(service, any -> true).isEmpty() ? service : application;
-        List<FaultVariant> choices = choices(side, isOpening, draw);
+        List<FaultVariant> choices = choices(side, step, draw);
         if (choices.isEmpty()) {
             return at;
         }
@@ -106,36 +127,63 @@ final class ApplicationFaultGenerator {
         NodeTarget node = nodes.get((int) ((run.below("first node", nodes.size()) + step) % nodes.size()));
         boolean isBrief = draw.happens("brief", variant.type().nodeState() == FaultType.NodeState.DOWN ? HALF : 0.15);
         Duration lasts = isBrief ? sample(draw, "lasts", 0.05, 0.8) : sample(draw, "lasts", 1.5, 3);
-        if (side.equals(service)) {
+        boolean isOpening = step < OPENING_STEPS;
+        if (!isOpening && OF_SERVICE.contains(variant.type()) && draw.happens("several", SEVERAL_NODES)) {
+            nodes.stream()
+                    .filter(kindOf(node)::contains)
+                    .forEach(each -> faults.addAll(inject(variant, draw, each, List.of(), at, lasts)));
+        } else if (side.equals(service)) {
             boolean hitsLeader = nodes.equals(service) && draw.happens("leader", HALF);
-            faults.addAll(inject(variant, draw, hitsLeader ? NodeTarget.role("leader") : node, at, lasts));
-        } else if (MAIN.contains(variant.type()) && !events().isEmpty() && draw.happens("after an event", HALF)) {
+            faults.addAll(inject(variant, draw, hitsLeader ? NodeTarget.role("leader") : node, List.of(), at, lasts));
+        } else if (AFTER_EVENTS.contains(variant.type())
+                && !events().isEmpty()
+                && draw.happens("after an event", HALF)) {
             Duration armed = sample(draw, "armed", 1, 2);
-            faults.add(trigger(draw, nodes, at, armed, inject(variant, draw, Trigger.SELF, Duration.ZERO, lasts)));
+            List<NodeTarget> peers = variant.type() == FaultType.PARTITION ? service : List.of();
+            faults.add(
+                    trigger(draw, nodes, at, armed, inject(variant, draw, Trigger.SELF, peers, Duration.ZERO, lasts)));
             return at.plus(armed).plus(lasts);
         } else {
-            faults.addAll(inject(variant, draw, node, at, lasts));
+            // at first, the node still reaches the rest of the application, such as the store that its lock guards
+            faults.addAll(inject(variant, draw, node, isOpening ? service : peers(draw, node), at, lasts));
         }
         return at.plus(lasts);
     }
 
     /** Returns the variants of the most specific choice that the fault model allows. */
-    private List<FaultVariant> choices(List<NodeTarget> side, boolean isOpening, KeyedDraw draw) {
-        FaultType favourite = MAIN.get(Math.floorMod(seed, MAIN.size()));
-        List<List<FaultType>> preferences;
+    private List<FaultVariant> choices(List<NodeTarget> side, int step, KeyedDraw draw) {
+        Stream<FaultType> preferences;
         if (side.equals(service)) {
-            preferences = List.of(
-                    List.of(isOpening && isWarmedUp() ? FaultType.CRASH : draw.oneOf("kind", OF_SERVICE)), OF_SERVICE);
-        } else if (isOpening) {
-            preferences = List.of(List.of(favourite), List.of(draw.oneOf("kind", MAIN)));
+            FaultType first = step < OPENING_STEPS && isWarmedUp() ? FaultType.CRASH : draw.oneOf("kind", OF_SERVICE);
+            preferences = Stream.concat(Stream.of(first), OF_SERVICE.stream());
+        } else if (step < OPENING_STEPS) {
+            preferences = Stream.of(inTurn(MAIN), draw.oneOf("kind", MAIN));
+        } else if (step == OPENING_STEPS) {
+            preferences = Stream.of(inTurn(FURTHER));
         } else {
-            preferences = draw.happens("other", OTHER_KIND) ? List.of() : List.of(List.of(draw.oneOf("kind", MAIN)));
+            preferences = draw.happens("other", HALF) ? Stream.empty() : Stream.of(draw.oneOf("kind", MAIN));
         }
-        return preferences.stream()
-                .map(types -> usable(side, types::contains))
+        return preferences
+                .map(type -> usable(side, type::equals))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElseGet(() -> usable(side, any -> true));
+    }
+
+    private FaultType inTurn(List<FaultType> types) {
+        return types.get(Math.floorMod(seed, types.size()));
+    }
+
+    private List<NodeTarget> kindOf(NodeTarget node) {
+        NodeKinds.Kind kind = kinds.of(node.id()).orElseThrow();
+        return IsolationGenerator.nodes(kind.first(), kind.first() + kind.nodes());
+    }
+
+    /** Chooses the other ends of the links that fail: the nodes of one kind, or none, which stands for all. */
+    private List<NodeTarget> peers(KeyedDraw draw, NodeTarget node) {
+        return kindOf(NodeTarget.node(draw.oneOf("peers", kinds.all()).first())).stream()
+                .filter(peer -> !peer.equals(node))
+                .toList();
     }
 
     /** A run that has waited for writeback opens with a crash of the service, which is the only reason to wait. */
@@ -151,17 +199,21 @@ final class ApplicationFaultGenerator {
                 .toList();
     }
 
-    private List<Fault> inject(FaultVariant variant, KeyedDraw draw, NodeTarget node, Duration at, Duration lasts) {
+    private List<Fault> inject(
+            FaultVariant variant,
+            KeyedDraw draw,
+            NodeTarget node,
+            List<NodeTarget> peers,
+            Duration at,
+            Duration lasts) {
         if (variant.type() == FaultType.PARTITION) {
-            // the node still reaches the rest of the application, such as the store that its lock guards
-            List<NodeTarget> others =
-                    service.stream().filter(other -> !other.equals(node)).toList();
-            return (node.isRole() && !node.equals(Trigger.SELF)) || others.isEmpty()
-                    ? List.of(new LinkFault.Isolate(node, at, lasts))
-                    : List.of(new LinkFault.Partition(at, lasts, List.of(List.of(node), others)));
+            return List.of(
+                    peers.isEmpty()
+                            ? new LinkFault.Isolate(node, at, lasts)
+                            : new LinkFault.Partition(at, lasts, List.of(List.of(node), peers)));
         }
         FaultTiming own = times.healingAt(at.plus(lasts));
-        return variant.generator().apply(new Slot(draw, own, node, List.of(), at, lasts, stepCounts, faults));
+        return variant.generator().apply(new Slot(draw, own, node, peers, at, lasts, stepCounts, faults));
     }
 
     private Fault trigger(KeyedDraw draw, List<NodeTarget> nodes, Duration at, Duration armed, List<Fault> inject) {

@@ -74,8 +74,9 @@ final class ExploredChecks {
         // order
         boolean declined =
                 requested.hasSetLinearizability() && !base.deployment().hasExecutionOrder();
-        this.linearizability =
-                requested.linearizability() || (!declined && base.deployment().isLinearizable());
+        boolean hasNoOperations = base.clients() == 0 && !base.cluster().kinds().isEmpty();
+        this.linearizability = requested.linearizability()
+                || (!declined && !hasNoOperations && base.deployment().isLinearizable());
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());

@@ -133,6 +133,10 @@ public final class FaultCatalog {
         return deployment;
     }
 
+    int firstOfApplication() {
+        return allowed.firstOfApplication();
+    }
+
     boolean hasDatagrams() {
         return hasDatagrams;
     }
@@ -199,7 +203,12 @@ public final class FaultCatalog {
     List<FaultVariant> variants(FaultType type) {
         Row row = new Row(type);
         List<Target> machines = concat(byRole, all);
-        boolean mayFailWrites = deployment.protocol().survivesFailedWrites();
+        // a process of an application may exit when a write fails, but must not ignore it
+        List<Target> failingWrites = deployment.protocol().survivesFailedWrites()
+                ? machines
+                : byRole.stream()
+                        .filter(target -> allowed.isOfApplication(target.nodes().get(0), List.of()))
+                        .toList();
         return switch (type) {
             case CRASH -> crashes(row, machines);
             case KILL ->
@@ -232,19 +241,19 @@ public final class FaultCatalog {
             case CLOCK -> clocks(row);
             case DISK_ERRORS ->
                 when(
-                        mayFailWrites,
+                        !failingWrites.isEmpty(),
                         row.one(
                                 "",
                                 RARE,
-                                machines,
+                                failingWrites,
                                 slot -> new NodeFault.DiskErrors(slot.node(), slot.at(), slot.lasts())));
             case DISK_FULL ->
                 when(
-                        mayFailWrites,
+                        !failingWrites.isEmpty(),
                         row.one(
                                 "",
                                 RARE,
-                                machines,
+                                failingWrites,
                                 slot -> new NodeFault.DiskFull(slot.node(), slot.at(), slot.lasts())));
             case DISK_HANG ->
                 List.of(row.one(

@@ -18,7 +18,7 @@ import java.util.List;
 /**
  * When the crashes of a generated run may lose unsynced writes. Many servers cannot restart after some power failure,
  * most often one that follows their installation. If every run had such crashes, that one failure would end nearly all
- * runs and hide every other.
+ * runs and hide every other. The nodes of an application are never restricted.
  */
 public enum PowerFailures {
     /** Every crash keeps the page cache. */
@@ -34,7 +34,7 @@ public enum PowerFailures {
     /** Returns the choice for one run. Only systems that rely on writeback are restricted. */
     public static PowerFailures of(Scenario scenario, long seed) {
         AllowedFaults allowed = new AllowedFaults(scenario);
-        if (allowed.omitsPowerFailures()) {
+        if (allowed.sparesServicePowerFailures() || allowed.isOfApplication(NodeTarget.node(0), List.of())) {
             return NEVER;
         }
         // the warm-up is wasted on a run that cannot have a power failure
@@ -56,9 +56,11 @@ public enum PowerFailures {
             return scenario;
         }
         FaultIntensity random = scenario.randomFaults();
+        AllowedFaults allowed = new AllowedFaults(scenario);
         return scenario.toBuilder()
-                .faults(new FaultPlan(
-                        scenario.faults().faults().stream().map(this::restrict).toList()))
+                .faults(new FaultPlan(scenario.faults().faults().stream()
+                        .map(fault -> restrict(fault, allowed))
+                        .toList()))
                 .randomFaults(
                         random == null || allows(random.from())
                                 ? random
@@ -66,7 +68,7 @@ public enum PowerFailures {
                 .build();
     }
 
-    private Fault restrict(Fault fault) {
+    private Fault restrict(Fault fault, AllowedFaults allowed) {
         if (allows(fault.at())) {
             return fault;
         }
@@ -76,20 +78,24 @@ public enum PowerFailures {
                 return RecordCopy.with(trigger, "at", WARM_UP).lasting(remaining);
             }
         }
-        return keepingWrites(fault);
+        return keepingWrites(fault, List.of(), allowed);
     }
 
     private boolean allows(Duration at) {
         return this == AFTER_WRITEBACK && at.compareTo(WARM_UP) >= 0;
     }
 
-    private static Fault keepingWrites(Fault fault) {
+    private static Fault keepingWrites(Fault fault, List<NodeTarget> watched, AllowedFaults allowed) {
         if (fault instanceof Trigger trigger) {
             return RecordCopy.with(
                     trigger,
                     "inject",
-                    trigger.inject().stream().map(PowerFailures::keepingWrites).toList());
+                    trigger.inject().stream()
+                            .map(injected -> keepingWrites(injected, trigger.nodes(), allowed))
+                            .toList());
         }
-        return fault instanceof NodeFault.Crash crash ? RecordCopy.with(crash, "disk", DiskFate.KEEP) : fault;
+        return fault instanceof NodeFault.Crash crash && !allowed.isOfApplication(crash.node(), watched)
+                ? RecordCopy.with(crash, "disk", DiskFate.KEEP)
+                : fault;
     }
 }

@@ -152,6 +152,18 @@ final class DeclaredFaultModelTest {
     }
 
     @Test
+    void aLimitWithoutNodesSaysWhatToWrite() {
+        assertThatThrownBy(() -> listing("{maxDown: 1}", "[]")).hasMessageContaining("maxDown: {replicas: 1}");
+        assertThatThrownBy(() -> listing("{inMemory: true}", "[]")).hasMessageContaining("inMemory: [replicas]");
+    }
+
+    @Test
+    void theExclusionsNameTheFaultsThatResembleAListedOne() {
+        assertThat(new AllowedFaults(listing("{faults: [partition]}", "[]")).exclusions())
+                .contains("isolate, oneWay, all faults other than partition");
+    }
+
+    @Test
     void aListedFaultOutsideTheModelIsKeptWithANote() {
         Scenario scenario = listing("{faults: [pause]}", "[{kill: {node: 0, at: 1s}}]");
 
