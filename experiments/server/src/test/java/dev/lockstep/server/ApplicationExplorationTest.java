@@ -136,7 +136,9 @@ final class ApplicationExplorationTest {
                 protocol: server
                 options:
                   mainClass: org.example.application.TakingTurns
-                  kinds: {worker: {nodes: 2, arguments: ['${id}']}}
+                  kinds:
+                    worker: {nodes: 2, arguments: ['${id}']}
+                    idle: {arguments: ['2']}
                 checks: {mutualExclusion: {}}
                 duration: 10s
                 faults:

@@ -1,8 +1,8 @@
 package dev.lockstep.shrink;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.shrink.CandidateRunner.Reproduction;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.Script;
@@ -170,24 +171,26 @@ final class Descent {
     }
 
     /**
-     * Tries each of the latest faults of an application alone, and then at an earlier time. The other faults may only have
-     * decided which node had a role, such as the holder of a lock, so it is tried on each node of its kind.
+     * Tries each of the latest faults of an application alone: at an earlier time, which is cheaper, and then at its own. The
+     * other faults may only have decided which node had a role, such as holding a lock, so it is tried on each of its kind.
      */
     private void keepOne(int latest, Duration earlier, CandidateRunner runner) {
-        if (scenario.cluster().kinds().isEmpty() || Steps.count(scenario) <= 1) {
+        if (!AllowedFaults.hasApplication(scenario) || Steps.count(scenario) <= 1) {
             return;
         }
-        Scenario from = scenario;
-        Stream<Scenario> single = from.faults().faults().stream()
-                .filter(fault -> FaultType.of(fault) != FaultType.HEAL)
+        AllowedFaults nodes = new AllowedFaults(scenario);
+        List<Fault> faults = scenario.faults().faults().stream()
+                .filter(fault ->
+                        fault.targets().stream().limit(1).anyMatch(node -> nodes.isOfApplication(node, List.of())))
                 .sorted(Comparator.comparing(Fault::at).reversed())
                 .limit(latest)
-                .flatMap(fault -> Steps.alone(fault, fault.at(), from));
-        if (acceptFirst(single.map(this::candidate), runner, horizonNanos())) {
-            Fault only = scenario.faults().faults().get(0);
-            long horizonNanos = horizonNanos() - only.at().minus(earlier).toNanos();
-            if (only.at().compareTo(earlier) > 0) {
-                acceptFirst(Steps.alone(only, earlier, scenario).map(this::candidate), runner, horizonNanos);
+                .toList();
+        for (Fault fault : faults) {
+            for (Duration at : List.of(Comparators.min(earlier, fault.at()), fault.at())) {
+                long horizonNanos = horizonNanos() - fault.at().minus(at).toNanos();
+                if (acceptFirst(Steps.alone(fault, at, scenario).map(this::candidate), runner, horizonNanos)) {
+                    return;
+                }
             }
         }
     }

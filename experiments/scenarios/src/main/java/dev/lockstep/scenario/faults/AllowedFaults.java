@@ -93,14 +93,22 @@ public final class AllowedFaults {
         if (scenario.faultModel() == null) {
             return true;
         }
-        boolean mayExceed = nodes.size() > 1
-                && ((type.nodeState() != NodeState.UP && !model.maxDown().isEmpty())
-                        || (type.nodeState() == NodeState.DOWN
-                                && !model.inMemory().isEmpty()));
+        boolean mayExceed = (type.nodeState() != NodeState.UP
+                        && model.maxDown().entrySet().stream()
+                                .anyMatch(limit -> count(nodes, limit.getKey()) > limit.getValue()))
+                || (type.nodeState() == NodeState.DOWN
+                        && model.inMemory().stream().anyMatch(name -> count(nodes, name) > 1));
         List<NodeTarget> inRun = nodes.stream()
                 .map(node -> node.isRole() ? node : NodeTarget.node(sets.ids().inRun(0, node.id())))
                 .toList();
         return allows(type) && !mayExceed && areWithin(inRun, List.of(), targets(type));
+    }
+
+    private long count(List<NodeTarget> nodes, String name) {
+        BitSet named = sets.named("nodes", name);
+        return nodes.stream()
+                .filter(node -> !node.isRole() && named.get(node.id()))
+                .count();
     }
 
     /**

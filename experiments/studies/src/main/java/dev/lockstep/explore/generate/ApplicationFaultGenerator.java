@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates the faults of a run that tests an application on a service. Once the service has started, a few steps pause,
- * kill or isolate the application's nodes in turn, mostly until their sessions have expired. Then the other kinds of fault take turns.
+ * kill or isolate the application's nodes in turn, mostly until their sessions have expired. In a last step, the other kinds of fault take turns.
  * Some steps follow an event of the application, hit a whole kind of node, or make the service fail over or lose its quorum.
  */
 final class ApplicationFaultGenerator {
@@ -31,7 +31,7 @@ final class ApplicationFaultGenerator {
     /** Consecutive seeds favour these in turn, so that the first few runs try each. */
     private static final List<FaultType> MAIN = List.of(FaultType.PARTITION, FaultType.KILL, FaultType.PAUSE);
 
-    /** Consecutive seeds use these in turn in their third step. The number of entries is coprime to that of {@link #MAIN}. */
+    /** Consecutive seeds use these in turn in their last step. The number of entries is coprime to that of {@link #MAIN}. */
     private static final List<FaultType> FURTHER = List.of(
             FaultType.CRASH,
             FaultType.CLOCK,
@@ -55,12 +55,14 @@ final class ApplicationFaultGenerator {
 
     private static final double HALF = 0.5;
     private static final int OPENING_STEPS = 2;
-    private static final int MAX_STEPS = 6;
+    private static final int MAX_RANDOM_STEPS = 4;
+    private static final double OTHER_KIND = 0.3;
     private static final double ON_SERVICE = 0.35;
     private static final double SEVERAL_NODES = 0.25;
 
     private final long seed;
     private final KeyedDraw run;
+    private final long lastStep;
     private final FaultCatalog catalog;
     private final NodeKinds kinds;
     private final FaultTiming times;
@@ -83,6 +85,7 @@ final class ApplicationFaultGenerator {
         Cluster cluster = catalog.deployment().cluster();
         this.seed = seed;
         this.run = new KeyedDraw(seed, "explore", "application", 0);
+        this.lastStep = OPENING_STEPS + run.below("steps", MAX_RANDOM_STEPS + 1);
         this.catalog = catalog;
         this.kinds = cluster.kinds();
         this.times = times;
@@ -101,8 +104,7 @@ final class ApplicationFaultGenerator {
         Duration at = times.healAt()
                 .plus(run.rarely("during startup") ? timeout.sample(run, "from", 0.1, 1) : sample(run, "from", 1.2, 2));
         Duration end = at;
-        long steps = OPENING_STEPS + Math.max(1, run.below("steps", MAX_STEPS - OPENING_STEPS + 1));
-        for (int step = 0; step < steps; step++) {
+        for (int step = 0; step <= lastStep; step++) {
             KeyedDraw draw = new KeyedDraw(seed, "explore", "application step", step);
             Duration until = add(step, draw, at);
             end = Comparators.max(end, until);
@@ -114,8 +116,10 @@ final class ApplicationFaultGenerator {
 
     /** Adds one step, and returns its end. */
     private Duration add(int step, KeyedDraw draw, Duration at) {
-        boolean isOnService = (step <= OPENING_STEPS ? step == 0 && isWarmedUp() : draw.happens("service", ON_SERVICE))
-                || usable(application, any -> true).isEmpty();
+        boolean isOpening = step < OPENING_STEPS;
+        boolean isOnService =
+                (isOpening ? step == 0 && isWarmedUp() : step < lastStep && draw.happens("service", ON_SERVICE))
+                        || usable(application, any -> true).isEmpty();
         List<NodeTarget> side = isOnService && !usable(service, any -> true).isEmpty() ? service : application;
         List<FaultVariant> choices = choices(side, step, draw);
         if (choices.isEmpty()) {
@@ -127,11 +131,11 @@ final class ApplicationFaultGenerator {
         NodeTarget node = nodes.get((int) ((run.below("first node", nodes.size()) + step) % nodes.size()));
         boolean isBrief = draw.happens("brief", variant.type().nodeState() == FaultType.NodeState.DOWN ? HALF : 0.15);
         Duration lasts = isBrief ? sample(draw, "lasts", 0.05, 0.8) : sample(draw, "lasts", 1.5, 3);
-        boolean isOpening = step < OPENING_STEPS;
-        if (!isOpening && OF_SERVICE.contains(variant.type()) && draw.happens("several", SEVERAL_NODES)) {
-            nodes.stream()
-                    .filter(kindOf(node)::contains)
-                    .forEach(each -> faults.addAll(inject(variant, draw, each, List.of(), at, lasts)));
+        if (!isOpening
+                && OF_SERVICE.contains(variant.type())
+                && draw.happens("several", SEVERAL_NODES)
+                && catalog.allowsAtOnce(variant.type(), kindOf(node))) {
+            kindOf(node).forEach(each -> faults.addAll(inject(variant, draw, each, List.of(), at, lasts)));
         } else if (side.equals(service)) {
             boolean hitsLeader = nodes.equals(service) && draw.happens("leader", HALF);
             faults.addAll(inject(variant, draw, hitsLeader ? NodeTarget.role("leader") : node, List.of(), at, lasts));
@@ -158,10 +162,10 @@ final class ApplicationFaultGenerator {
             preferences = Stream.concat(Stream.of(first), OF_SERVICE.stream());
         } else if (step < OPENING_STEPS) {
             preferences = Stream.of(inTurn(MAIN), draw.oneOf("kind", MAIN));
-        } else if (step == OPENING_STEPS) {
+        } else if (step == lastStep) {
             preferences = Stream.of(inTurn(FURTHER));
         } else {
-            preferences = draw.happens("other", HALF) ? Stream.empty() : Stream.of(draw.oneOf("kind", MAIN));
+            preferences = draw.happens("other", OTHER_KIND) ? Stream.empty() : Stream.of(draw.oneOf("kind", MAIN));
         }
         return preferences
                 .map(type -> usable(side, type::equals))

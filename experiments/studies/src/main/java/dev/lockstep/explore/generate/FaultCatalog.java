@@ -171,6 +171,10 @@ public final class FaultCatalog {
                 .toList();
     }
 
+    boolean allowsAtOnce(FaultType type, List<NodeTarget> nodes) {
+        return allowed.allows(type, nodes);
+    }
+
     /** Returns the variants of all kinds, with the targets that the scenario's fault model allows. */
     List<FaultVariant> variants() {
         return Stream.of(FaultType.values())

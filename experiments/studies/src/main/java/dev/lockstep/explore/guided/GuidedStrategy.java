@@ -47,6 +47,9 @@ public final class GuidedStrategy implements Strategy {
     private static final double BRANCH = 0.6;
     private static final double SPLICE = 0.3;
 
+    /** The consecutive seeds in which an application's runs combine each opening fault with each last one. Mutants wait. */
+    private static final int APPLICATION_RUNS_FIRST = 33;
+
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
@@ -124,7 +127,7 @@ public final class GuidedStrategy implements Strategy {
         } else if (enumeration.hasSingles()) {
             priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority);
         }
-        if (corpus.isEmpty()) {
+        if (corpus.isEmpty() || (clusters.hasApplication() && planned <= APPLICATION_RUNS_FIRST)) {
             priorities.remove(RunFamily.MUTATED);
         }
         return priorities;
