@@ -1,6 +1,8 @@
 package dev.lockstep.shrink;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -8,12 +10,14 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.shrink.CandidateRunner.Reproduction;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -153,6 +157,9 @@ final class Descent {
 
     /** Spends runs only on removing steps until few are left, for systems whose runs are too slow to try every pass. */
     void removeStepsFirst(CandidateRunner runner) {
+        Duration first = Steps.firstBegin(scenario);
+        exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
+        keepOne(1, first, runner);
         int before;
         do {
             before = Steps.count(scenario);
@@ -160,6 +167,32 @@ final class Descent {
             removeBackwards(runner);
         } while (Steps.count(scenario) > Shrinker.READABLE_STEPS
                 && (Steps.count(scenario) < before || removeWithOtherSeed(runner)));
+        keepOne(Shrinker.READABLE_STEPS, first, runner);
+    }
+
+    /**
+     * Tries each of the latest faults of an application alone: at an earlier time, which is cheaper, and then at its own. The
+     * other faults may only have decided which node had a role, such as holding a lock, so it is tried on each of its kind.
+     */
+    private void keepOne(int latest, Duration earlier, CandidateRunner runner) {
+        if (!AllowedFaults.hasApplication(scenario) || Steps.count(scenario) <= 1) {
+            return;
+        }
+        AllowedFaults nodes = new AllowedFaults(scenario);
+        List<Fault> faults = scenario.faults().faults().stream()
+                .filter(fault ->
+                        fault.targets().stream().limit(1).anyMatch(node -> nodes.isOfApplication(node, List.of())))
+                .sorted(Comparator.comparing(Fault::at).reversed())
+                .limit(latest)
+                .toList();
+        for (Fault fault : faults) {
+            for (Duration at : List.of(Comparators.min(earlier, fault.at()), fault.at())) {
+                long horizonNanos = horizonNanos() - fault.at().minus(at).toNanos();
+                if (acceptFirst(Steps.alone(fault, at, scenario).map(this::candidate), runner, horizonNanos)) {
+                    return;
+                }
+            }
+        }
     }
 
     /**

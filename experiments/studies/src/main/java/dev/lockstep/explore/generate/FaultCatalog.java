@@ -22,8 +22,8 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.AllowedFaults;
-import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.faults.ClockDrift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,6 +133,10 @@ public final class FaultCatalog {
         return deployment;
     }
 
+    int firstOfApplication() {
+        return allowed.firstOfApplication();
+    }
+
     boolean hasDatagrams() {
         return hasDatagrams;
     }
@@ -167,6 +171,10 @@ public final class FaultCatalog {
                 .toList();
     }
 
+    boolean allowsAtOnce(FaultType type, List<NodeTarget> nodes) {
+        return allowed.allows(type, nodes);
+    }
+
     /** Returns the variants of all kinds, with the targets that the scenario's fault model allows. */
     List<FaultVariant> variants() {
         return Stream.of(FaultType.values())
@@ -199,7 +207,12 @@ public final class FaultCatalog {
     List<FaultVariant> variants(FaultType type) {
         Row row = new Row(type);
         List<Target> machines = concat(byRole, all);
-        boolean mayFailWrites = deployment.protocol().survivesFailedWrites();
+        // a process of an application may exit when a write fails, but must not ignore it
+        List<Target> failingWrites = deployment.protocol().survivesFailedWrites()
+                ? machines
+                : byRole.stream()
+                        .filter(target -> allowed.isOfApplication(target.nodes().get(0), List.of()))
+                        .toList();
         return switch (type) {
             case CRASH -> crashes(row, machines);
             case KILL ->
@@ -232,19 +245,19 @@ public final class FaultCatalog {
             case CLOCK -> clocks(row);
             case DISK_ERRORS ->
                 when(
-                        mayFailWrites,
+                        !failingWrites.isEmpty(),
                         row.one(
                                 "",
                                 RARE,
-                                machines,
+                                failingWrites,
                                 slot -> new NodeFault.DiskErrors(slot.node(), slot.at(), slot.lasts())));
             case DISK_FULL ->
                 when(
-                        mayFailWrites,
+                        !failingWrites.isEmpty(),
                         row.one(
                                 "",
                                 RARE,
-                                machines,
+                                failingWrites,
                                 slot -> new NodeFault.DiskFull(slot.node(), slot.at(), slot.lasts())));
             case DISK_HANG ->
                 List.of(row.one(
@@ -379,7 +392,7 @@ public final class FaultCatalog {
                 slot.at(),
                 slot.lasts(),
                 slot.timeouts("step", HALF, 5).multipliedBy(sign),
-                sign * FaultModel.maxDriftPartsPerMillion(deployment, 1));
+                sign * ClockDrift.maxPartsPerMillion(deployment, 1));
     }
 
     private List<FaultVariant> dataLoss(Row row, String detail, Function<Slot, Fault> generator) {

@@ -27,8 +27,8 @@ import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.checks.AllowedFaults;
 import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.BitSet;
@@ -149,6 +149,18 @@ final class DeclaredFaultModelTest {
     @Test
     void anUnknownKindOfFaultGetsASuggestion() {
         assertThatThrownBy(() -> listing("{except: [clocks]}", "[]")).hasMessageContaining("did you mean clock?");
+    }
+
+    @Test
+    void aLimitWithoutNodesSaysWhatToWrite() {
+        assertThatThrownBy(() -> listing("{maxDown: 1}", "[]")).hasMessageContaining("maxDown: {replicas: 1}");
+        assertThatThrownBy(() -> listing("{inMemory: true}", "[]")).hasMessageContaining("inMemory: [replicas]");
+    }
+
+    @Test
+    void theExclusionsNameTheFaultsThatResembleAListedOne() {
+        assertThat(new AllowedFaults(listing("{faults: [partition]}", "[]")).exclusions())
+                .contains("isolate, oneWay, all faults other than partition");
     }
 
     @Test
