@@ -180,8 +180,9 @@ public final class SweepReport {
         if (result.failed() == result.runs()) {
             return "a check failed in every run, so there are no metrics";
         }
-        return "no clients, so neither throughput nor latency; --measure NAME shows: "
-                + String.join(", ", result.plan().measureNames());
+        String others = String.join(", ", result.plan().measureNames());
+        return "no clients, so neither throughput nor latency"
+                + (others.isEmpty() ? "" : "; --measure NAME shows: " + others);
     }
 
     /** Returns the table's legend, or the reason why there are no metrics. */

@@ -66,6 +66,11 @@ final class Placeholders {
         return kind.ids().stream().map(kind::nameOf).toList();
     }
 
+    /** Returns the field of the scenario that has the options of these servers. */
+    String owner() {
+        return servers.equals(alike(servers.nodes())) ? "options" : "options.kinds." + servers.name();
+    }
+
     /** Returns the host names for which {@code ${each.host}} stands. */
     List<String> hosts() {
         return hostsOf(servers);

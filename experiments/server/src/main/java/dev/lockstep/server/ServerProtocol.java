@@ -262,6 +262,7 @@ public final class ServerProtocol
 
     private static ServerCommand command(ServerOptions options, Placeholders placeholders) {
         return new ServerCommand(
+                placeholders.owner(),
                 placeholders.expand("mainClass", options.mainClass()),
                 placeholders.expand("arguments", options.arguments()),
                 placeholders.expand("files", options.files()),

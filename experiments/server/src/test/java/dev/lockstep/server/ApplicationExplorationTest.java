@@ -23,6 +23,7 @@ import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.faults.ClockDrift;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
@@ -153,6 +154,20 @@ final class ApplicationExplorationTest {
 
         assertThat(shrunk.capsule().resolvedScenario().faults())
                 .isEqualTo(FaultPlan.fromYaml("- pause: {node: 1, at: 1200ms, lasts: 1s}"));
+    }
+
+    @Test
+    void clocksDriftApartUpToTheStatedLimit() {
+        List<Scenario> runs = runs("{faults: [clock], clockDrift: 0.2}", 10);
+
+        assertThat(runs).noneMatch(run -> driftsApart(run, 0.2)).anyMatch(run -> driftsApart(run, 0.19));
+    }
+
+    private static boolean driftsApart(Scenario run, double limit) {
+        List<NodeFault.Clock> clocks =
+                faults(List.of(run)).map(NodeFault.Clock.class::cast).toList();
+        return !ClockDrift.excess(clocks, run.faults(), run.duration(), run.nodes(), limit)
+                .isEmpty();
     }
 
     @Test

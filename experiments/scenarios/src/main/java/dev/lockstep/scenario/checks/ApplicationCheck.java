@@ -75,7 +75,15 @@ final class ApplicationCheck implements Invariant {
             countsByType.merge(event.getClass(), 1L, Long::sum);
         }
         if (interests.stream().anyMatch(type -> type.isInstance(event))) {
-            run(() -> check.observe(timeNanos, node, event));
+            try {
+                run(() -> check.observe(timeNanos, node, event));
+            } catch (InvariantViolation violation) {
+                // the explanation then shows the earlier events that share a value with this one
+                throw event instanceof ApplicationEvent named
+                                && violation.facts().keys().isEmpty()
+                        ? violation.key(named.fields().values().toArray(String[]::new))
+                        : violation;
+            }
         }
     }
 

@@ -260,7 +260,7 @@ public final class FaultModel {
         return byGroup.values().stream()
                 .map(own -> Stream.concat(own.stream(), ofMachines.stream()).toList())
                 .allMatch(clocks -> ClockDrift.excess(
-                                clocks, plan, scenario.duration(), replicas, deployment.toleratedClockDrift())
+                                clocks, plan, scenario.duration(), replicas, ClockDrift.tolerated(scenario))
                         .isEmpty());
     }
 

@@ -256,10 +256,14 @@ public final class AllowedFaults {
         if (!isListed(type)) {
             return false;
         } else if (fault instanceof Trigger trigger) {
-            return trigger.inject().stream().allMatch(injected -> isAllowed(injected, trigger.nodes()));
+            return trigger.inject().stream()
+                    .allMatch(injected -> isAllowed(injected, trigger.nodes())
+                            && (model.clockDrift() == null || !(injected instanceof NodeFault.Clock)));
         } else if (fault instanceof NodeFault.Clock clock && model.clockDrift() != null) {
+            // twice the drift of one clock reverses it; the budget limits the sum
             return clock.step().isZero()
-                    && Math.abs(clock.driftPartsPerMillion()) <= ClockDrift.maxPartsPerMillion(model.clockDrift(), 1)
+                    && Math.abs(clock.driftPartsPerMillion())
+                            <= 2 * ClockDrift.maxPartsPerMillion(model.clockDrift(), 1)
                     && mayTarget(clock.node(), watched);
         } else if (fault instanceof NodeFault onNode) {
             return areWithin(List.of(onNode.node()), watched, targets(type));

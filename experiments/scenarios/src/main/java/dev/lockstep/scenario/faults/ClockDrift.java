@@ -4,6 +4,8 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.FaultAssumptions;
+import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -20,14 +22,26 @@ public final class ClockDrift {
     private ClockDrift() {}
 
     /**
+     * Returns the fraction by which one clock may run faster than another. The scenario's limit replaces the default
+     * of a protocol, but not a limit on which the protocol relies.
+     */
+    public static double tolerated(Scenario scenario) {
+        Deployment<?> deployment = scenario.deployment();
+        FaultAssumptions model = scenario.faultModel();
+        Double stated = model == null ? null : model.clockDrift();
+        if (stated == null) {
+            return deployment.toleratedClockDrift();
+        }
+        return deployment.capabilities().declares().clockDrift()
+                ? Math.min(stated, deployment.toleratedClockDrift())
+                : stated;
+    }
+
+    /**
      * Returns the largest tolerated drift {@code d} of one fault, if {@code k} faults overlap on one clock and
      * {@code k} on another in the opposite direction: {@code (1 + k d) / (1 - k d) = 1 + tolerated}, rounded down.
      */
-    public static double maxPartsPerMillion(Deployment<?> deployment, int faults) {
-        return maxPartsPerMillion(deployment.toleratedClockDrift(), faults);
-    }
-
-    static double maxPartsPerMillion(double tolerated, int faults) {
+    public static double maxPartsPerMillion(double tolerated, int faults) {
         return Math.floor(Math.min(MAX_DRIFT, tolerated / (2 + tolerated) / Math.max(1, faults)) * MILLION);
     }
 

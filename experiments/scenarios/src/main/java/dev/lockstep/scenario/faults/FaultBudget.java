@@ -60,10 +60,9 @@ final class FaultBudget {
         this.catchUpNanos = CATCH_UP_TIMEOUTS
                 * Collections.max(ProtocolTimeouts.of(scenario.deployment())).toNanos();
         // omitting the drift of one clock can exceed the protocol's bound, if it compensated for another
-        double ofProtocol = scenario.deployment().toleratedClockDrift();
-        this.toleratedDrift = model.clockDrift() != null
-                ? Math.min(model.clockDrift(), ofProtocol)
-                : model.nodes().isEmpty() ? Double.POSITIVE_INFINITY : ofProtocol;
+        this.toleratedDrift = model.clockDrift() == null && model.nodes().isEmpty()
+                ? Double.POSITIVE_INFINITY
+                : ClockDrift.tolerated(scenario);
     }
 
     /** Charges a fault of the plan, even if it exceeds the budget. */

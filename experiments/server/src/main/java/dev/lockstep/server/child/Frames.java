@@ -31,6 +31,7 @@ public final class Frames {
     public static Frame of(ServerCommand command) {
         return Frame.of(
                 Kind.SERVER,
+                command.owner(),
                 command.mainClass(),
                 counted(command.arguments()),
                 counted(command.files()),
@@ -99,7 +100,7 @@ public final class Frames {
 
     static ServerCommand command(Frame frame) {
         Iterator<String> in = frame.fields().iterator();
-        return new ServerCommand(in.next(), list(in), map(in), map(in));
+        return new ServerCommand(in.next(), in.next(), list(in), map(in), map(in));
     }
 
     static ClientPlan plan(Frame frame) {

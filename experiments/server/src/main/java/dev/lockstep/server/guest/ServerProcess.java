@@ -65,7 +65,7 @@ public final class ServerProcess implements ThreadedGuest {
     }
 
     private Method mainMethod() {
-        String option = "options.mainClass=" + command.mainClass();
+        String option = command.owner() + ".mainClass=" + command.mainClass();
         try {
             Method main = Class.forName(command.mainClass(), false, ClassLoader.getSystemClassLoader())
                     .getMethod("main", String[].class);
@@ -76,8 +76,12 @@ public final class ServerProcess implements ThreadedGuest {
             return main;
         } catch (UnsupportedClassVersionError e) {
             throw new UnsupportedGuestException(option + " needs a newer JDK: " + e.getMessage());
-        } catch (ClassNotFoundException | NoClassDefFoundError e) {
-            throw new UnsupportedGuestException(option + " must be a class in options.jars (" + e + ")");
+        } catch (ClassNotFoundException e) {
+            throw new UnsupportedGuestException(
+                    option + " must be a class in " + command.owner() + ".jars (" + e + ")");
+        } catch (NoClassDefFoundError e) {
+            throw new UnsupportedGuestException(
+                    option + " needs a library that is not in " + command.owner() + ".jars (" + e + ")");
         } catch (NoSuchMethodException e) {
             throw new UnsupportedGuestException(option + " must have a method public static void main(String[])");
         }

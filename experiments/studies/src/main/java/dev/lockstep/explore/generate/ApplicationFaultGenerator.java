@@ -94,8 +94,8 @@ final class ApplicationFaultGenerator {
         this.service = IsolationGenerator.nodes(0, catalog.firstOfApplication());
         this.application = IsolationGenerator.nodes(service.size(), cluster.replicas());
         this.variants = catalog.variants().stream()
-                .filter(variant ->
-                        !FaultCatalog.selectsItsNodes(variant.targets().get(0)))
+                .filter(variant -> variant.type() == FaultType.CLOCK
+                        || !FaultCatalog.selectsItsNodes(variant.targets().get(0)))
                 .toList();
     }
 

@@ -27,8 +27,9 @@ final class ClockDriftGenerator {
     private ClockDriftGenerator() {}
 
     /** Returns clock faults for an interval. No other fault may add drift during that interval. */
-    static List<Fault> between(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
-        double maxDrift = Math.min(MAX_REVERSIBLE_DRIFT, ClockDrift.maxPartsPerMillion(deployment, 1));
+    static List<Fault> between(
+            KeyedDraw draw, Deployment<?> deployment, double tolerated, Duration from, Duration until) {
+        double maxDrift = Math.min(MAX_REVERSIBLE_DRIFT, ClockDrift.maxPartsPerMillion(tolerated, 1));
         double drift = draw.happens("fast", 0.7) ? maxDrift : -maxDrift;
         List<Fault> faults = new ArrayList<>();
         for (int node = 0; node < deployment.cluster().replicas(); node++) {

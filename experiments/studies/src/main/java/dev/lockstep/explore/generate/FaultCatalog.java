@@ -50,6 +50,7 @@ public final class FaultCatalog {
     private final Deployment<?> deployment;
     private final Cluster cluster;
     private final AllowedFaults allowed;
+    private final double toleratedDrift;
     private final boolean hasDatagrams;
     private final boolean usesSockets;
     private final List<NodeTarget> replicas;
@@ -95,6 +96,7 @@ public final class FaultCatalog {
         this.deployment = FocusGroup.alone(scenario);
         this.cluster = deployment.cluster();
         this.allowed = new AllowedFaults(scenario);
+        this.toleratedDrift = ClockDrift.tolerated(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
         this.usesSockets = usesSockets;
         this.replicas = IsolationGenerator.nodes(0, cluster.replicas());
@@ -135,6 +137,10 @@ public final class FaultCatalog {
 
     int firstOfApplication() {
         return allowed.firstOfApplication();
+    }
+
+    double toleratedDrift() {
+        return toleratedDrift;
     }
 
     boolean hasDatagrams() {
@@ -369,7 +375,7 @@ public final class FaultCatalog {
 
     private List<FaultVariant> clocks(Row row) {
         // drift matters most to a protocol whose guarantees depend on clocks
-        int weight = deployment.toleratedClockDrift() < 1 ? FREQUENT : RARE;
+        int weight = toleratedDrift < 1 ? FREQUENT : RARE;
         return Stream.of(
                         row.one("ahead", RARE, byRole, slot -> clock(slot, 1)),
                         row.one("behind", RARE, byRole, slot -> clock(slot, -1)),
@@ -380,6 +386,7 @@ public final class FaultCatalog {
                                 slot -> ClockDriftGenerator.between(
                                         slot.draw(),
                                         deployment,
+                                        toleratedDrift,
                                         Duration.ZERO,
                                         slot.times().healAt())))
                 .map(variant -> variant.using(Budget.CLOCK_DRIFT))
@@ -392,7 +399,7 @@ public final class FaultCatalog {
                 slot.at(),
                 slot.lasts(),
                 slot.timeouts("step", HALF, 5).multipliedBy(sign),
-                sign * ClockDrift.maxPartsPerMillion(deployment, 1));
+                sign * ClockDrift.maxPartsPerMillion(toleratedDrift, 1));
     }
 
     private List<FaultVariant> dataLoss(Row row, String detail, Function<Slot, Fault> generator) {

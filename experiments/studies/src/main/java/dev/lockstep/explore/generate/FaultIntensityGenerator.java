@@ -51,9 +51,9 @@ final class FaultIntensityGenerator {
     /**
      * Returns the intensity of random faults from {@code from} until {@code healAt}.
      *
-     * @param driftElsewhere whether other faults already use up the clock drift that the protocol tolerates
+     * @param drift the tolerated clock drift that other faults do not use up
      */
-    FaultIntensity between(Duration from, Duration healAt, boolean driftElsewhere) {
+    FaultIntensity between(Duration from, Duration healAt, double drift) {
         int replicas = deployment.cluster().replicas();
         int clocks = count("clocks", 3);
         double slowFactor = Math.min(maxSlowdown, draw.oneOf("slow", List.of(5.0, 50.0, 500.0)));
@@ -70,7 +70,7 @@ final class FaultIntensityGenerator {
                 slowFactor,
                 clocks,
                 scale.sample(draw, "step", 0.5, 5),
-                driftElsewhere ? 0 : ClockDrift.maxPartsPerMillion(deployment, clocks),
+                ClockDrift.maxPartsPerMillion(drift, clocks),
                 count("partitions", 40),
                 count("degradations", 20),
                 draw.oneOf("loss", List.of(0.1, 0.3, 1.0)),

@@ -73,9 +73,9 @@ record FaultSchedule(
         Duration healAt = times.healAt();
         RandomAdministration administration = administration(draw, deployment, from, healAt);
         boolean hasSustainedDrift = draw.happens(
-                "clocks apart", deployment.toleratedClockDrift() < 1 ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
+                "clocks apart", catalog.toleratedDrift() < 1 ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
         FaultIntensity random = new FaultIntensityGenerator(draw, deployment, times, honestClients)
-                .between(from, healAt, hasSustainedDrift);
+                .between(from, healAt, hasSustainedDrift ? 0 : catalog.toleratedDrift());
 
         if (!deployment.capabilities().isStateVisible() && draw.happens("rotations", ROTATIONS)) {
             return ofRotatingQuorums(seed, draw, catalog, from, times);
@@ -90,7 +90,7 @@ record FaultSchedule(
         bursts.generateFrom(from, administration != null);
         List<Fault> faults = new ArrayList<>();
         if (hasSustainedDrift) {
-            faults.addAll(ClockDriftGenerator.between(draw, deployment, from, healAt));
+            faults.addAll(ClockDriftGenerator.between(draw, deployment, catalog.toleratedDrift(), from, healAt));
         }
         if (hasSlowDisks) {
             faults.addAll(SlowDisks.throughout(draw, deployment.cluster(), times, from));

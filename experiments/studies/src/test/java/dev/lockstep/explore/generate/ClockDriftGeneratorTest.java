@@ -26,9 +26,11 @@ class ClockDriftGeneratorTest {
     void noClockIsFurtherFromAnotherThanTheProtocolForgives() {
         for (int seed = 1; seed <= 50; seed++) {
             KeyedDraw draw = new KeyedDraw(seed, "test", "clocks", 0);
-            List<NodeFault.Clock> clocks = ClockDriftGenerator.between(draw, withLeases, Duration.ZERO, END).stream()
-                    .map(NodeFault.Clock.class::cast)
-                    .toList();
+            List<NodeFault.Clock> clocks =
+                    ClockDriftGenerator.between(draw, withLeases, withLeases.toleratedClockDrift(), Duration.ZERO, END)
+                            .stream()
+                            .map(NodeFault.Clock.class::cast)
+                            .toList();
             double all = clocks.get(0).driftPartsPerMillion() / 1e6;
             int replicas = withLeases.cluster().replicas();
             List<NodeFault.Clock> turns = clocks.subList(replicas, clocks.size());
