@@ -106,7 +106,7 @@ final class ApplicationExplorationTest {
 
     private static Stream<Integer> losingWrites(Scenario base) {
         Strategy strategy = StrategyName.GUIDED.on(base, Pins.NONE);
-        return faults(LongStream.rangeClosed(1, 40).mapToObj(strategy::scenario).toList())
+        return faults(LongStream.rangeClosed(1, 80).mapToObj(strategy::scenario).toList())
                 .filter(fault -> fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.KEEP)
                 .map(fault -> fault.targets().get(0).id());
     }

@@ -47,6 +47,16 @@ class FaultModelTest {
     }
 
     @Test
+    void aRunStaysLongEnoughToShowALostMessage() {
+        ScenarioTree tree = ScenarioTree.parse(
+                "{protocol: raft, checks: {delivery: {within: 10s}}, faults: [kill: {node: 0, at: 1s, lasts: 2s}]}");
+        FaultModel model = new FaultModel(tree.bind());
+
+        assertThat(model.admits(tree.with(List.of("duration=15s")).bind())).isTrue();
+        assertThat(model.admits(tree.with(List.of("duration=14s")).bind())).isFalse();
+    }
+
+    @Test
     void theDriftBoundIsNotResetWhileAClockNeedsIt() {
         assertThat(leaseBounds(DRIFT)).containsOnly(0.5);
     }

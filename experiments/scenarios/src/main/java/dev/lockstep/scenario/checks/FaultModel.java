@@ -103,6 +103,7 @@ public final class FaultModel {
         return other.violated().stream().noneMatch(this::meets)
                 && operations().containsAll(OperationKinds.usedBy(variant.workload()))
                 && keepsDeclaredModel(variant)
+                && (other.decidesDelivery() || !decidesDelivery())
                 && addsNoCheck(other)
                 && keepsDeadlinesAttainable(other);
     }
@@ -164,6 +165,14 @@ public final class FaultModel {
                 || (scenario.faultModel().equals(variant.faultModel())
                         && new AllowedFaults(variant).exceeding().size()
                                 <= new AllowedFaults(scenario).exceeding().size());
+    }
+
+    /** A shorter run could show a loss only by being repeated, and its explanation would end too early. */
+    private boolean decidesDelivery() {
+        Duration needed = ApplicationChecks.timeToDecide(scenario, deployment);
+        return needed.isZero()
+                || healed().filter(time -> time.plus(needed).compareTo(scenario.duration()) <= 0)
+                        .isPresent();
     }
 
     private boolean addsNoCheck(FaultModel other) {

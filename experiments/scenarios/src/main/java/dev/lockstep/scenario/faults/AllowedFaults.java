@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -164,7 +163,9 @@ public final class AllowedFaults {
     /** Describes in one line what exploration does not generate; empty if it has no such limit. */
     public Optional<String> exclusions() {
         List<String> parts = new ArrayList<>();
-        addIfAny(parts, similarToListed() + "all faults other than ", model.faults());
+        if (!model.faults().isEmpty()) {
+            parts.add("all faults other than " + String.join(", ", model.faults()) + similarToListed());
+        }
         addIfAny(parts, "the faults ", model.except());
         addIfAny(parts, "faults of nodes other than ", model.nodes());
         model.maxDown().forEach((name, limit) -> parts.add("more than " + limit + " of " + name + " down at once"));
@@ -181,12 +182,13 @@ public final class AllowedFaults {
 
     /** Names the kinds of fault that are not listed, although the name of a listed one may seem to cover them. */
     private String similarToListed() {
-        return SIMILAR.stream()
+        List<String> similar = SIMILAR.stream()
                 .filter(kinds -> kinds.stream().anyMatch(type -> model.faults().contains(type.key())))
                 .flatMap(List::stream)
                 .filter(type -> !isListed(type))
-                .map(type -> type.key() + ", ")
-                .collect(Collectors.joining());
+                .map(FaultType::key)
+                .toList();
+        return similar.isEmpty() ? "" : " (so also " + String.join(", ", similar) + ")";
     }
 
     /** Returns whether the scenario has several kinds of node. */

@@ -160,7 +160,7 @@ final class DeclaredFaultModelTest {
     @Test
     void theExclusionsNameTheFaultsThatResembleAListedOne() {
         assertThat(new AllowedFaults(listing("{faults: [partition]}", "[]")).exclusions())
-                .contains("isolate, oneWay, all faults other than partition");
+                .contains("all faults other than partition (so also isolate, oneWay)");
     }
 
     @Test
