@@ -18,6 +18,8 @@
   <properties>
     <!-- Applications ship this jar, so it imposes neither a recent JDK nor a library on them. -->
     <maven.compiler.release>8</maven.compiler.release>
+    <!-- The rules for code inside a simulation do not apply: any thread of any program calls this code. -->
+    <laws.phase>none</laws.phase>
   </properties>
 
   <dependencies>

@@ -11,6 +11,7 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
+import dev.lockstep.explore.guided.StepRecorder;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -168,6 +169,18 @@ final class ApplicationExplorationTest {
                 faults(List.of(run)).map(NodeFault.Clock.class::cast).toList();
         return !ClockDrift.excess(clocks, run.faults(), run.duration(), run.nodes(), limit)
                 .isEmpty();
+    }
+
+    @Test
+    void onlyTheStepsOfTheApplicationGuideTheSearch() {
+        StepRecorder recorder = new StepRecorder(runs("null", 1).get(0));
+
+        recorder.reached(TriggerPoint.SYNC, "sync", "", 2, -1, 1);
+        recorder.reached(TriggerPoint.WRITE, "file", "", 3, -1, 1);
+
+        assertThat(recorder.steps().counts().keySet())
+                .extracting(StepType::point)
+                .containsExactly(TriggerPoint.WRITE);
     }
 
     @Test

@@ -213,6 +213,11 @@ public final class AllowedFaults {
         return areWithin(List.of(node), watched, application);
     }
 
+    /** Returns whether a replica only serves the application under test, so that exploration need not aim at its steps. */
+    public boolean isBackground(int replica) {
+        return hasApplication(scenario) && scenario.clients() == 0 && sets.ids().within(replica) < firstOfApplication();
+    }
+
     /** A service's own bugs would hide those of its application, so it loses unsynced writes only on request. */
     public boolean sparesServicePowerFailures() {
         return hasApplication(scenario)

@@ -135,6 +135,10 @@ public final class FaultCatalog {
         return deployment;
     }
 
+    boolean isBackground(NodeTarget replica) {
+        return allowed.isBackground(replica.id());
+    }
+
     int firstOfApplication() {
         return allowed.firstOfApplication();
     }

@@ -91,11 +91,19 @@ public final class TriggerGenerator {
         Duration delay = draw.happens("at once", 0.6)
                 ? Duration.ZERO
                 : phase.times().delayScale().sample(draw, "delay", 0.1, 4);
-        List<NodeTarget> nodes =
-                List.of(draw.happens("one replica", 0.15) ? phase.anyReplica(draw, "on") : ANY_REPLICA);
+        List<NodeTarget> nodes = watched(draw);
         return reaction.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Trigger(type.point(), type.name(), nodes, at, armed, nth, firings, delay, reaction));
+    }
+
+    private List<NodeTarget> watched(KeyedDraw draw) {
+        List<NodeTarget> underTest = phase.replicas().stream()
+                .filter(replica -> !phase.catalog().isBackground(replica))
+                .toList();
+        return underTest.size() < phase.replicas().size()
+                ? underTest
+                : List.of(draw.happens("one replica", 0.15) ? phase.anyReplica(draw, "on") : ANY_REPLICA);
     }
 
     private Fault messageFault(KeyedDraw draw, Duration begin) {

@@ -13,15 +13,18 @@ import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.syntax.ProtocolTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,7 @@ public final class StepRecorder implements TriggerListener {
     private final List<Counter> all = new ArrayList<>();
     private final List<Sample> samples = new ArrayList<>();
     private final Replica[] replicas;
+    private final BitSet background = new BitSet();
     private final Map<String, BranchPoint> assertions = new LinkedHashMap<>();
 
     /** The replica that took the latest step, or -1 if that step was not recorded. */
@@ -120,6 +124,9 @@ public final class StepRecorder implements TriggerListener {
         this.replicas = new Replica[scenario.nodes()];
         Counter none = new Counter(new StepType(TriggerPoint.EMIT, ""), -1);
         Arrays.setAll(replicas, node -> new Replica(none));
+        IntStream.range(0, replicas.length)
+                .filter(new AllowedFaults(scenario)::isBackground)
+                .forEach(background::set);
     }
 
     /** Returns whether the scenario has a fault-injection phase to record. */
@@ -129,7 +136,7 @@ public final class StepRecorder implements TriggerListener {
 
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
-        if (timeNanos >= untilNanos || node < 0 || node >= replicas.length) {
+        if (timeNanos >= untilNanos || node < 0 || node >= replicas.length || background.get(node)) {
             activeNode = -1;
             return;
         }
