@@ -62,6 +62,17 @@ class ForwardingTest {
             new Exemption(
                     "Backpressure.Buffered.(message|postpone) .*",
                     "keeps the message and its release time, which the delegate lacks"),
+            new Exemption(".*\\.requiredEvents .*", "only the ApplicationCheck directly around an invariant reads it"),
+            new Exemption(
+                    "ApplicationCheck.(examined|undecided) .*",
+                    "asks its delegate once the required events have occurred"),
+            new Exemption("ApplicationCheck.isDeferrable .*", "delivery reads the injected faults"),
+            new Exemption(
+                    "AssertionEvent.AssertionFailed.isProgress .*",
+                    "carries an event as its details, and does not stand in for it"),
+            new Exemption(
+                    "IntendedExits.Tap.(hostServices|1.toleratesExit) .*",
+                    "exists to run the shutdown hooks of an exit that may be intended"),
             new Exemption("ManualOperations.interests .*", "names the events of its delegate, and its own"),
             new Exemption(
                     "GroupedProtocol.behaviours .*",

@@ -3,6 +3,7 @@ package dev.lockstep.property;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -40,10 +41,10 @@ class SavedFailureTest {
     @Test
     void aCapsulePassesOnceTheBugIsFixed() throws IOException {
         Path violated = edited(capsule("breakAfter: 3"), "\"breakAfter\":3", "\"breakAfter\":1000000");
-        assertThat(Simulations.replay(violated).held()).isTrue();
+        assertThat(Simulations.replay(violated).status()).isEqualTo(CheckStatus.PASSED);
 
         Path thrown = edited(capsule("throwAfter: 3"), "\"throwAfter\":3", "\"throwAfter\":0");
-        assertThat(Simulations.replay(thrown).held()).isTrue();
+        assertThat(Simulations.replay(thrown).status()).isEqualTo(CheckStatus.PASSED);
     }
 
     @Test

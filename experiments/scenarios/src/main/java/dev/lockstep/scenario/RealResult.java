@@ -108,7 +108,7 @@ public record RealResult(
                 ? CheckResult.reconstruct(List.of(), violations, undecided, verdicts)
                 : List.copyOf(checks);
         machines = machines == null ? null : List.copyOf(machines);
-        nodeNames = nodeNames == null ? null : List.copyOf(nodeNames);
+        nodeNames = nodeNames == null || nodeNames.isEmpty() ? null : List.copyOf(nodeNames);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
         verdicts = ImmutableSortedMap.copyOfSorted(verdicts);

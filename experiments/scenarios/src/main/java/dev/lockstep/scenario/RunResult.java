@@ -137,7 +137,7 @@ public record RunResult(
                 : List.copyOf(checks);
         checked = List.copyOf(checked);
         machines = machines == null ? null : List.copyOf(machines);
-        nodeNames = nodeNames == null ? null : List.copyOf(nodeNames);
+        nodeNames = nodeNames == null || nodeNames.isEmpty() ? null : List.copyOf(nodeNames);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
         verdicts = ImmutableSortedMap.copyOfSorted(verdicts);

@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.Comparators;
 import com.google.common.io.Resources;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.Suggestions;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -23,13 +20,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.ProcessCluster;
-import dev.lockstep.server.child.Frames;
-import dev.lockstep.server.guest.ClientProcess;
-import dev.lockstep.server.guest.ServerProcess;
 import dev.lockstep.server.real.ChildProcesses;
-import dev.lockstep.server.real.Launch;
-import dev.lockstep.threads.GuestProgram;
-import dev.lockstep.threads.JvmOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -41,13 +32,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a whole server, unmodified. Servers and clients are processes that have only sockets, files and a log. */
 @Internal
 public final class ServerProtocol
         implements Protocol<ServerOptions>, ExternalSystem<ServerOptions>, ProcessCluster.Source {
-    private static final List<String> RESERVED = List.of("id", "id+1", "host", "servers");
     private static final List<String> SERVICES = List.of("kafka", "zookeeper");
 
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
@@ -73,91 +64,22 @@ public final class ServerProtocol
     /** Reads no jars, so that a stored scenario can be shown on a machine that lacks them. */
     @Override
     public void validate(ServerOptions options, Cluster cluster) {
-        Kinds kinds = new Kinds(options);
-        if (!kinds.ids().isEmpty() && kinds.ids().nodes() != cluster.replicas()) {
-            throw new IllegalArgumentException(
-                    "kinds have " + kinds.ids().nodes() + " nodes in total, but the scenario has " + cluster.replicas()
-                            + " in each group; omit the field nodes");
-        }
-        int servers = servers(options, cluster);
-        if (!options.voters().isEmpty()) {
-            new FixedVoters(options.voters()).validate(options.quorum(), new Cluster(servers, 0));
-        } else if (options.quorum() > servers) {
-            throw new IllegalArgumentException("quorum=" + options.quorum() + " must be at most nodes=" + servers);
-        }
-        if (kinds.ids().isEmpty()) {
-            validateLaunch(options, 0, cluster);
-        } else if (cluster.clients() > 0) {
-            validateLaunch(kinds.optionsOf(cluster.replicas()), cluster.replicas(), cluster);
-        }
-        for (NodeKinds.Kind kind : kinds.ids().all()) {
-            try {
-                ServerOptions own = kinds.optionsOf(kind.first());
-                if (own.mainClass().isBlank()) {
-                    List<String> others = kinds.ids().names().stream()
-                            .filter(name -> !name.equals(kind.name()))
-                            .toList();
-                    throw new IllegalArgumentException(
-                            "mainClass is missing, must be given unless the kind includes a service"
-                                    + Suggestions.didYouMean(kind.name(), others));
-                }
-                validateLaunch(own, kind.first(), cluster);
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("kinds." + kind.name() + ": " + e.getMessage(), e);
-            }
-        }
+        OptionValidation.check(options, cluster);
     }
 
-    private static int servers(ServerOptions options, Cluster cluster) {
+    static int servers(ServerOptions options, Cluster cluster) {
         return cluster.withKinds(options.nodeKinds()).servers();
-    }
-
-    private static void validateLaunch(ServerOptions options, int node, Cluster cluster) {
-        for (String name : options.variables().keySet()) {
-            if (RESERVED.contains(name) || name.startsWith("each.")) {
-                throw new IllegalArgumentException("variables." + name + " must not redefine a built-in placeholder");
-            }
-        }
-        Placeholders placeholders = Placeholders.of(options, node, cluster.replicas());
-        var unusedJars = Placeholders.of(options.variables()).expand("jars", options.jars());
-        var unusedCommand = command(options, placeholders);
-        var unusedProperties = placeholders.expand("properties", options.properties());
-        var unusedJvmOptions = options.jvmOptionsOf(node, cluster.replicas());
-        options.environment(placeholders).forEach(JvmOptions::requireVariable);
-        var unusedSettings =
-                placeholders.expand("client.settings", options.client().settings());
     }
 
     /** Rejects the changes that no server would see. */
     @Override
     public void validateOverride(ServerOptions options, ServerOptions ofReplica) {
-        requireSame("client", options.client(), ofReplica.client());
-        requireSame("log", options.log(), ofReplica.log());
-        requireSame("quorum", options.quorum(), ofReplica.quorum());
-        requireSame("kinds", String.valueOf(options.kinds()), String.valueOf(ofReplica.kinds()));
-        requireSame("service", String.valueOf(options.service()), String.valueOf(ofReplica.service()));
-        requireSame("voters", options.voters(), ofReplica.voters());
-        requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
-        String templates = OptionNotes.templatesOfServers(ofReplica);
-        ofReplica.variables().forEach((name, value) -> {
-            if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
-                throw new IllegalArgumentException(
-                        "options.variables." + name + "=" + value
-                                + " must be used in jars, mainClass, arguments, jvmOptions, environment, properties, files or resources");
-            }
-        });
+        OptionValidation.checkOverride(options, ofReplica);
     }
 
     @Override
     public List<String> notes(ServerOptions options, String overrides) {
         return OptionNotes.of(options, overrides);
-    }
-
-    private static void requireSame(String option, Object ofScenario, Object ofReplica) {
-        if (!ofScenario.equals(ofReplica)) {
-            throw new IllegalArgumentException(
-                    "options." + option + " must not be overridden: it applies to the whole run, not to one server");
-        }
     }
 
     @Override
@@ -187,123 +109,24 @@ public final class ServerProtocol
     }
 
     @Override
-    public Node replica(ServerOptions common, Cluster cluster, NodeContext context) {
-        ServerOptions options = optionsOf(common, context.id());
-        requireMainClass(options);
-        Placeholders placeholders = Placeholders.of(options, context.id(), cluster.replicas());
-        return node(
-                GuestProgram.of(ServerProcess.class, command(options, placeholders)), options, cluster, placeholders);
+    public Node replica(ServerOptions options, Cluster cluster, NodeContext context) {
+        return new NodeLauncher(options, cluster, context.id()).simulated();
     }
 
     @Override
-    public Node client(ServerOptions common, Cluster cluster, NodeContext context) {
-        ServerOptions options = optionsOf(common, context.id());
-        Placeholders placeholders = Placeholders.of(options, context.id(), cluster.replicas());
-        ClientPlan plan = plan(options, context.id(), placeholders);
-        return node(GuestProgram.of(ClientProcess.class, plan), options, cluster, placeholders);
+    public Node client(ServerOptions options, Cluster cluster, NodeContext context) {
+        return new NodeLauncher(options, cluster, context.id()).simulated();
     }
 
     @Override
     public ProcessCluster processes(ProcessCluster.Setup setup) {
+        BiFunction<Integer, Record, NodeLauncher> launcher =
+                (node, options) -> new NodeLauncher((ServerOptions) options, setup.cluster(), node);
         return new ChildProcesses(
                 setup,
-                (node, options) -> launch(optionsOf((ServerOptions) options, node), setup.cluster(), node),
-                (node, process) -> decorated(
-                        process,
-                        optionsOf((ServerOptions) setup.options().apply(node).get(0), node),
-                        setup.cluster()));
-    }
-
-    private static Launch launch(ServerOptions options, Cluster cluster, int node) {
-        Placeholders placeholders = Placeholders.of(options, node, cluster.replicas());
-        List<String> jvmOptions =
-                new ArrayList<>(options.jvmOptionsOf(node, cluster.replicas()).forRealProcess());
-        placeholders
-                .expand("properties", options.properties())
-                .forEach((name, value) -> jvmOptions.add("-D" + name + "=" + value));
-        Map<String, String> environment = options.environment(placeholders);
-        if (cluster.isClient(node)) {
-            ClientPlan plan = plan(options, node, placeholders);
-            return new Launch(classPath(options), jvmOptions, environment, plan.className(), Frames.of(plan));
-        }
-        requireMainClass(options);
-        ServerCommand command = command(options, placeholders);
-        return new Launch(classPath(options), jvmOptions, environment, command.mainClass(), Frames.of(command));
-    }
-
-    private static ClientPlan plan(ServerOptions options, int node, Placeholders placeholders) {
-        ServerOptions.Client client = options.client();
-        require("client.className", client.className(), "a class that implements " + ServerClient.class.getName());
-        List<String> servers = placeholders.hosts();
-        ClientConfig config = new ClientConfig(
-                node,
-                client.bound() ? List.of(servers.get(node % servers.size())) : servers,
-                client.timeout(),
-                placeholders.expand("client.settings", client.settings()));
-        return new ClientPlan(
-                client.className(),
-                config,
-                client.connections(),
-                servers,
-                options.finalReads(),
-                placeholders.expand("resources", options.resources()));
-    }
-
-    private static void requireMainClass(ServerOptions options) {
-        require("mainClass", options.mainClass(), "the class whose main method starts the server");
-    }
-
-    private static void require(String option, String value, String meaning) {
-        if (value.isBlank()) {
-            throw new UnsupportedGuestException("options." + option + " is missing: protocol server needs " + meaning
-                    + "; see docs/whole-servers.md");
-        }
-    }
-
-    private static ServerCommand command(ServerOptions options, Placeholders placeholders) {
-        return new ServerCommand(
-                placeholders.owner(),
-                placeholders.expand("mainClass", options.mainClass()),
-                placeholders.expand("arguments", options.arguments()),
-                placeholders.expand("files", options.files()),
-                placeholders.expand("resources", options.resources()));
-    }
-
-    private static Node node(GuestProgram main, ServerOptions options, Cluster cluster, Placeholders placeholders) {
-        GuestProgram program;
-        try {
-            program = main.withClassPath(classPath(options));
-        } catch (InvalidInputException e) {
-            throw new UnsupportedGuestException(String.valueOf(e.getMessage()));
-        }
-        return decorated(
-                launched(program, options, placeholders)
-                        .withHosts(cluster.size(), options.nodeKinds().nodeNames())
-                        .withPreemption(options.preemption())
-                        .withSocketBuffer(options.socketBufferBytes())
-                        .withShortTransfers(options.shortTransfers())
-                        .withDurableNewFiles(options.durableNewFiles())
-                        .node(),
-                options,
-                cluster);
-    }
-
-    private static Node decorated(Node process, ServerOptions options, Cluster cluster) {
-        return LogEvents.around(new ExitReporter(process, cluster), options.log());
-    }
-
-    private static GuestProgram launched(GuestProgram main, ServerOptions options, Placeholders placeholders) {
-        GuestProgram program = main.withJvmOptions(options.jvmOptions(placeholders));
-        for (Map.Entry<String, String> property :
-                placeholders.expand("properties", options.properties()).entrySet()) {
-            program = program.withProperty(property.getKey(), property.getValue());
-        }
-        for (Map.Entry<String, String> variable :
-                options.environment(placeholders).entrySet()) {
-            program = program.withEnvironmentVariable(variable.getKey(), variable.getValue());
-        }
-        Duration spinLimit = options.spinLimit();
-        return spinLimit == null ? program : program.withSpinLimit(spinLimit);
+                launcher.andThen(NodeLauncher::real),
+                (node, process) ->
+                        launcher.apply(node, setup.options().apply(node).get(0)).decorated(process));
     }
 
     @Override
@@ -315,22 +138,17 @@ public final class ServerProtocol
 
     @Override
     public List<String> classPathOf(ServerOptions options) {
-        return classPath(options).stream().map(Path::toString).toList();
+        return NodeLauncher.classPath(options).stream().map(Path::toString).toList();
     }
 
     @Override
     public List<String> sometimesAssertions(ServerOptions options) {
         List<ServerOptions> kinds = new Kinds(options).ofEachKind();
-        List<String> names =
-                new ArrayList<>(SometimesScanner.namesIn(kinds.stream().flatMap(own -> classPath(own).stream())));
+        List<String> names = new ArrayList<>(
+                SometimesScanner.namesIn(kinds.stream().flatMap(own -> NodeLauncher.classPath(own).stream())));
         kinds.forEach(
                 own -> own.log().eventPatterns().keySet().forEach(event -> names.add(LogEvents.assertionOf(event))));
         return names;
-    }
-
-    private static List<Path> classPath(ServerOptions options) {
-        return ClassPathEntries.resolve(
-                "options.jars", Placeholders.of(options.variables()).expand("jars", options.jars()));
     }
 
     @Override
@@ -375,7 +193,8 @@ public final class ServerProtocol
     @Override
     public Set<OperationKind> operationsWith(ServerOptions options) {
         try {
-            return ClientOperations.of(options.client().className(), classPath(new Kinds(options).optionsOf(-1)));
+            return ClientOperations.of(
+                    options.client().className(), NodeLauncher.classPath(new Kinds(options).optionsOf(-1)));
         } catch (InvalidInputException reportedWhenTheRunStarts) {
             return operations();
         }

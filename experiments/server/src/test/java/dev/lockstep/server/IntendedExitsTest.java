@@ -3,6 +3,7 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -30,7 +31,7 @@ final class IntendedExitsTest {
     }
 
     private static long exits(RunResult result) {
-        assertThat(result.violations()).isEmpty();
+        assertThat(result.status()).as("these scenarios have no other check").isEqualTo(CheckStatus.NOT_RUN);
         return result.measures().get("nodeFailures").longValue();
     }
 

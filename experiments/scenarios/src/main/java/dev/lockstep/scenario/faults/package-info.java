@@ -1,4 +1,9 @@
-/** What a scenario's faults may be and when they end. {@link dev.lockstep.scenario.faults.AllowedFaults} applies its {@code faultModel}. */
+/**
+ * What a scenario's faults may be and when they end. {@link dev.lockstep.scenario.faults.AllowedFaults} applies its
+ * {@code faultModel}.
+ *
+ * <p>Its types are internal.
+ */
 @Internal
 @NullMarked
 package dev.lockstep.scenario.faults;
