@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
+@Tag("full")
 class OnlineTuningTest {
 
     private static final String TUNING = "controllers=[{tuning: {}}]";

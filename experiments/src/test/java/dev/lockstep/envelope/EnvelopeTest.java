@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sample of the {@link Envelope} at half of the capacity, and PBFT under load with other faults. */
 @Tag("slow")
+@Tag("full")
 class EnvelopeTest {
 
     @ParameterizedTest

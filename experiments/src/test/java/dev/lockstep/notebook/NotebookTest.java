@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
+@Tag("full")
 class NotebookTest {
 
     static Stream<Notebook> notebooks() throws IOException {

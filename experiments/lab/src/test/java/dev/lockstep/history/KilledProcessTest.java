@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is in the store when processes are killed, or use it at the same time. */
 @Tag("slow")
+@Tag("full")
 @Timeout(120)
 class KilledProcessTest {
 
