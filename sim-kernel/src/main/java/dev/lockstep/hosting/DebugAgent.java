@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * Tells whether a Java debugger can suspend the threads of this JVM. A thread at a breakpoint, and any thread that waits
+ * Detects whether a Java debugger can suspend the threads of this JVM. A thread at a breakpoint, and any thread that waits
  * for it, looks like one that hangs, so watchdogs must not count waiting time then.
  */
 @Internal

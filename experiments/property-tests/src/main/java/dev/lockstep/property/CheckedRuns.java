@@ -70,7 +70,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 new AssertionError(problem + "\n" + String.join("\n", CheckText.lines(summary))));
     }
 
-    /** A check that did not run matters only if the scenario asks for it. So does recovery, which exploration adds. */
+    /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. */
     private boolean isEnabled(Total check) {
         Checks asked = scenario.checks();
         return switch (check.name()) {

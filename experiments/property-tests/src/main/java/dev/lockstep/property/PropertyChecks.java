@@ -62,7 +62,7 @@ final class PropertyChecks {
         }
     }
 
-    /** Counts a run. Outside a property, a run that neither passed nor failed is judged and printed at once. */
+    /** Counts a run. Outside a property, a run that neither passed nor failed is checked and printed at once. */
     static void add(RunResult result, List<String> required) {
         PropertyChecks checks = Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new);
         checks.summary = checks.summary.plus(result.checks());

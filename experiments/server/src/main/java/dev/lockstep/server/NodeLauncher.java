@@ -92,7 +92,7 @@ final class NodeLauncher {
         return new Launch(classPath(options), jvmOptions, environment, command.mainClass(), Frames.of(command));
     }
 
-    /** Adds what reads the log of a process of either sort. */
+    /** Wraps a simulated or real process with the decorators that read its log. */
     Node decorated(Node process) {
         return LogEvents.around(new ExitReporter(process, cluster), options.log());
     }

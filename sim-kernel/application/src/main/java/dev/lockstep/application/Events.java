@@ -3,7 +3,7 @@ package dev.lockstep.application;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells Lockstep what an application does, and what must be true of it:
+ * Reports an application's events and assertions to Lockstep:
  *
  * <pre>{@code
  * Events.emit("acquired", "lock", "job", "token", 7);

@@ -164,7 +164,7 @@ final class DeliveryCheck implements Invariant {
                 && otherEvents.stream().anyMatch(other -> Suggestions.isMisspelling(other, settings.received()))) {
             return;
         }
-        missing.judge(List.copyOf(messages.values()), likelyCause(), endNanos)
+        missing.decide(List.copyOf(messages.values()), likelyCause(), endNanos)
                 .ifPresent(reason -> undecided.add(new Undecided(name(), "the end of the run", 0, reason)));
     }
 

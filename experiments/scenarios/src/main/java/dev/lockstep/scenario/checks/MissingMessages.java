@@ -29,7 +29,7 @@ final class MissingMessages {
     private final Supplier<Optional<Duration>> healed;
     private final LongConsumer onTooShort;
 
-    /** What the events have told about a message. */
+    /** The events of one message. */
     static final class Message {
         final String id;
         int sender;
@@ -71,7 +71,7 @@ final class MissingMessages {
      * @param cause a clause that ends the report of a loss
      * @throws InvariantViolation if a message is lost
      */
-    Optional<String> judge(List<Message> all, String cause, long endNanos) {
+    Optional<String> decide(List<Message> all, String cause, long endNanos) {
         List<Message> sent = all.stream()
                 .filter(Message::isSent)
                 .sorted(Comparator.comparingLong(message -> message.sentNanos))
