@@ -170,6 +170,15 @@ public final class FaultInjector {
         return at -> begin(index);
     }
 
+    /** Ends an active fault now, as if its window had elapsed. */
+    @Internal
+    public void end(Fault fault) {
+        open.all().stream()
+                .filter(active -> entries.get(active.index()).planned.equals(fault))
+                .findFirst()
+                .ifPresent(this::close);
+    }
+
     private void expect(FaultPlan plan) {
         plan.flattened().forEach(fault -> FaultType.handler(fault).expect(fault, this));
     }

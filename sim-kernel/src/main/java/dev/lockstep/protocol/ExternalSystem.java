@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -98,6 +99,29 @@ public interface ExternalSystem<O extends Record> {
 
     /** Notifies a client that the final phase has begun. */
     record LoadEnded(Faults faults) implements RecordMessage {}
+
+    /** What a client executes for a read that must use a connection to one server. Observers see a plain read. */
+    record DirectRead(int server, String key) implements Operation {
+        @Override
+        public String kind() {
+            return "get";
+        }
+
+        @Override
+        public boolean isReadOnly() {
+            return true;
+        }
+
+        @Override
+        public int sizeBytes() {
+            return key.length();
+        }
+
+        @Override
+        public long contentHash() {
+            return ContentHash.of("direct read").add(server).add(key).value();
+        }
+    }
 
     /**
      * Notifies the checks of a group of the same, even if every client is down.

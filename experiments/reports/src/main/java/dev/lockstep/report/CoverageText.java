@@ -5,11 +5,13 @@ import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.CoverageSummary.Branches;
 import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.coverage.CoverageSummary.LeaderChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Formats the coverage of an exploration: briefly for the terminal, and in full as JSON. */
 final class CoverageText {
@@ -47,6 +49,17 @@ final class CoverageText {
             rows.add(row("other options", numbers - constant.size() + " of " + numbers + " varied", "fixed", constant));
         }
         add(rows, "fault kinds", coverage.faults());
+        Items sites = coverage.sites();
+        if (sites != null && sites.total() > 0) {
+            rows.add(
+                    row("I/O sites", sites.reached().size() + " of " + sites.total() + " with a fault", "", List.of()));
+        }
+        LeaderChanges changes = coverage.leaderChanges();
+        if (changes != null) {
+            String value = String.format(
+                    Locale.ROOT, "%,d (%.1f per run)", changes.count(), (double) changes.count() / changes.runs());
+            rows.add(row("leader changes", value + measuredIn(changes.runs(), coverage.runs()), "", List.of()));
+        }
         CombinationCoverage combinations = coverage.combinations();
         if (combinations != null) {
             add(rows, "single faults", combinations.singles());
@@ -87,6 +100,8 @@ final class CoverageText {
         json.put("options", coverage.options());
         json.put("neverVaried", coverage.neverVaried());
         json.put("faults", coverage.faults());
+        Optional.ofNullable(coverage.sites()).ifPresent(sites -> json.put("sites", sites));
+        Optional.ofNullable(coverage.leaderChanges()).ifPresent(changes -> json.put("leaderChanges", changes));
         CombinationCoverage combinations = coverage.combinations();
         if (combinations != null) {
             json.put("singleFaults", combinations.singles());

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
  * @param hasOpaqueMessages whether all messages are the packets of sockets, which Byzantine behaviours cannot interpret
  * @param poolsConnections whether clients have a fixed number of connections. These limit throughput, and one that a fault
  *     has broken may fail an operation much later
+ * @param readsFromOneServer whether a client can be told which server to read from
  * @param reliesOnWriteback whether files that are written at the first start may become durable only by background writeback
  * @param stopsThroughHooks whether a graceful stop consists of running shutdown hooks
  * @param hasProcesses whether the nodes can run as real processes
@@ -34,6 +35,7 @@ public record Capabilities(
         boolean isStateVisible,
         boolean hasOpaqueMessages,
         boolean poolsConnections,
+        boolean readsFromOneServer,
         boolean reliesOnWriteback,
         boolean stopsThroughHooks,
         boolean hasProcesses,
@@ -52,6 +54,7 @@ public record Capabilities(
                     /* isStateVisible= */ !isServer,
                     /* hasOpaqueMessages= */ isServer,
                     /* poolsConnections= */ isServer,
+                    /* readsFromOneServer= */ isServer,
                     /* reliesOnWriteback= */ isServer,
                     /* stopsThroughHooks= */ isServer,
                     /* hasProcesses= */ ProcessCluster.Source.class.isAssignableFrom(protocol),

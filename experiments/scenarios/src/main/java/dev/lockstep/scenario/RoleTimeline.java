@@ -9,8 +9,11 @@ import dev.lockstep.protocol.Roles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Records when nodes assume the protocol's roles, such as leader. These moments serve as protocol-independent landmarks
@@ -63,6 +66,16 @@ public final class RoleTimeline implements Observer {
         return changes.stream()
                 .filter(taken -> taken.role().equals(role) && taken.count() == count)
                 .findFirst();
+    }
+
+    /** Returns how often a leader has followed another in its group; empty if the protocol has no leader. */
+    public OptionalLong leaderChanges() {
+        int role = names.indexOf(Objects.requireNonNullElse(roles.leaderRole(), ""));
+        return role < 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(IntStream.range(0, GroupedRoles.groups(roles))
+                        .mapToLong(group -> Math.max(0, counts[group * names.size() + role] - 1))
+                        .sum());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.host.Host;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
@@ -93,8 +94,10 @@ final class Invoker {
     /** Invokes an operation on the client with the given node id. */
     void invoke(Host host, int node, Operation operation) {
         Invoke invoke = new Invoke(nextId(node - cluster.replicas()), operation);
+        Operation observed =
+                operation instanceof ExternalSystem.DirectRead read ? new KeyValueOperation.Get(read.key()) : operation;
         invoked[(node - cluster.replicas()) % invoked.length]++;
-        host.publish(node, new ClientEvent.Invoked(invoke.operationId(), invoke.operation()));
+        host.publish(node, new ClientEvent.Invoked(invoke.operationId(), observed));
         host.input(node, invoke);
     }
 

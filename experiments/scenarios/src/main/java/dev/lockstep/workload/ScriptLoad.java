@@ -3,7 +3,9 @@ package dev.lockstep.workload;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,10 +54,11 @@ final class ScriptLoad implements ClientLoad {
         // Invocations do not depend on responses.
     }
 
-    private KeyValueOperation operation(ScriptedOperation operation) {
+    private Operation operation(ScriptedOperation operation) {
         String key = operation.key();
+        Integer server = operation.server();
         return switch (operation.kind()) {
-            case GET -> new KeyValueOperation.Get(key);
+            case GET -> server == null ? new KeyValueOperation.Get(key) : new ExternalSystem.DirectRead(server, key);
             case PUT -> new KeyValueOperation.Put(key, value(operation));
             case APPEND -> new KeyValueOperation.Append(key, value(operation));
             case DELETE -> new KeyValueOperation.Delete(key);
@@ -84,9 +87,9 @@ final class ScriptLoad implements ClientLoad {
     private final class Invocation implements HostAction {
 
         private final int client;
-        private final KeyValueOperation operation;
+        private final Operation operation;
 
-        Invocation(int client, KeyValueOperation operation) {
+        Invocation(int client, Operation operation) {
             this.client = client;
             this.operation = operation;
         }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the value that a put, append or compare-and-set writes; otherwise null
  * @param expected the value that a compare-and-set expects; null to expect an absent key, and for other kinds
  * @param size the size of {@code value}, from its string length to 1 GiB; null to use its string length
+ * @param server the only server to which the client may connect for a read, if the system is a whole server; null for any
  */
 public record ScriptedOperation(
         Duration at,
@@ -25,7 +26,8 @@ public record ScriptedOperation(
         @Default("k0") String key,
         @Nullable String value,
         @Nullable String expected,
-        @Nullable ByteSize size) {
+        @Nullable ByteSize size,
+        @Nullable Integer server) {
 
     private static final long MAX_BYTES = 1L << 30;
 
@@ -48,10 +50,25 @@ public record ScriptedOperation(
         if (expected != null && kind != OperationKind.COMPARE_AND_SET) {
             throw new IllegalArgumentException("expected=" + expected + " requires kind=COMPARE_AND_SET");
         }
+        if (server != null && (kind != OperationKind.GET || server < 0)) {
+            throw new IllegalArgumentException("server=" + server + " must be at least 0, and requires kind=GET");
+        }
         if (size != null && value != null && (size.bytes() < value.length() || size.bytes() > MAX_BYTES)) {
             throw new IllegalArgumentException(
                     "size=" + size + " must be between the length of the value, " + value.length() + "B, and 1GiB");
         }
+    }
+
+    /** Creates an operation that may use any server. */
+    public ScriptedOperation(
+            Duration at,
+            int client,
+            OperationKind kind,
+            String key,
+            @Nullable String value,
+            @Nullable String expected,
+            @Nullable ByteSize size) {
+        this(at, client, kind, key, value, expected, size, null);
     }
 
     /** Returns a read of {@code key}. */

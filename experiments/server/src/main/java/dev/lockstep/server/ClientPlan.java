@@ -20,4 +20,10 @@ public record ClientPlan(
         int connections,
         List<String> servers,
         Duration finalReads,
-        Map<String, String> resources) {}
+        Map<String, String> resources) {
+
+    /** Returns the configuration of a client that knows only one server. */
+    public ClientConfig configOf(int server) {
+        return new ClientConfig(config.id(), List.of(servers.get(server)), config.timeout(), config.settings());
+    }
+}

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param faults the fault kinds, each reached if it had an effect
  * @param notes the reasons why branches were not measured
  * @param combinations the progress of the enumeration; null if there was none
+ * @param leaderChanges the changes of leader; null if the protocol has no leader, or an earlier release made the runs
+ * @param sites the I/O sites that runs with rounds have passed, each reached if a fault followed it; null without such runs
  */
 public record CoverageSummary(
         long runs,
@@ -35,11 +38,13 @@ public record CoverageSummary(
         Map<String, String> numbers,
         Items faults,
         List<String> notes,
-        @Nullable CombinationCoverage combinations) {
+        @Nullable CombinationCoverage combinations,
+        @Nullable LeaderChanges leaderChanges,
+        @Nullable Items sites) {
 
     /** The summary of an empty set of runs. */
-    public static final CoverageSummary EMPTY =
-            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null);
+    public static final CoverageSummary EMPTY = new CoverageSummary(
+            0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, null, null);
 
     private static final String VARIED = "(varied)";
 
@@ -65,6 +70,13 @@ public record CoverageSummary(
                     runs + other.runs,
                     total,
                     unreached.stream().filter(missed::contains).toList());
+        }
+    }
+
+    /** The number of leader changes, and of the runs in which they were counted. */
+    public record LeaderChanges(long count, long runs) {
+        private LeaderChanges plus(LeaderChanges other) {
+            return new LeaderChanges(count + other.count, runs + other.runs);
         }
     }
 
@@ -121,9 +133,13 @@ public record CoverageSummary(
                 values,
                 faults.plus(later.faults),
                 List.copyOf(new TreeSet<>(concat(notes, later.notes))),
-                combinations == null
-                        ? later.combinations
-                        : later.combinations == null ? combinations : combinations.plus(later.combinations));
+                merged(combinations, later.combinations, CombinationCoverage::plus),
+                merged(leaderChanges, later.leaderChanges, LeaderChanges::plus),
+                merged(sites, later.sites, Items::plus));
+    }
+
+    private static <T> @Nullable T merged(@Nullable T first, @Nullable T second, BinaryOperator<T> merge) {
+        return first == null ? second : second == null ? first : merge.apply(first, second);
     }
 
     /** Returns the progress of the enumeration, unless it is known to be that of other code. */
@@ -132,7 +148,8 @@ public record CoverageSummary(
     }
 
     public CoverageSummary withCombinations(@Nullable CombinationCoverage other) {
-        return new CoverageSummary(runs, branches, assertions, messages, options, numbers, faults, notes, other);
+        return new CoverageSummary(
+                runs, branches, assertions, messages, options, numbers, faults, notes, other, leaderChanges, sites);
     }
 
     /**

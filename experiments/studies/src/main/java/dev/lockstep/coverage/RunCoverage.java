@@ -3,6 +3,7 @@ package dev.lockstep.coverage;
 import com.google.common.collect.Sets;
 import dev.lockstep.coverage.CoverageSummary.Branches;
 import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.coverage.CoverageSummary.LeaderChanges;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.FaultType;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -75,8 +77,9 @@ public final class RunCoverage {
         return run.effectiveFaults().faults().stream().map(FaultType::of).collect(Sets.toImmutableEnumSet());
     }
 
-    /** Returns the summary of the finished run. */
-    public CoverageSummary summary(List<String> notes) {
+    /** Returns the summary of the finished run, with its I/O sites if it had rounds. */
+    public CoverageSummary summary(List<String> notes, @Nullable Items sites) {
+        OptionalLong leaderChanges = run.roleTimeline().leaderChanges();
         run.observedSimulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
         List<String> faults = effectiveFaults().stream().map(FaultType::key).toList();
         return new CoverageSummary(
@@ -88,7 +91,9 @@ public final class RunCoverage {
                 numbers,
                 Items.of(allowedKinds(), faults),
                 notes,
-                null);
+                null,
+                leaderChanges.isPresent() ? new LeaderChanges(leaderChanges.getAsLong(), 1) : null,
+                sites);
     }
 
     private List<String> allowedKinds() {

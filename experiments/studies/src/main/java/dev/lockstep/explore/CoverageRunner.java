@@ -4,12 +4,10 @@ import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
 import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
-import dev.lockstep.coverage.Records;
-import dev.lockstep.coverage.RunCoverage;
 import dev.lockstep.execution.CountingThread;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.generate.EarlyEnd;
-import dev.lockstep.explore.guided.StepRecorder;
+import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
@@ -19,8 +17,10 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.shrink.FailureShape;
-import dev.lockstep.store.Capsule;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +60,21 @@ final class CoverageRunner {
                     && checks.stream().noneMatch(check -> check.status() == CheckStatus.UNDECIDED);
         }
 
+        /** Returns this run as undecided, because it has not repeated a violation that its first execution had. */
+        private Finished withLost(Violation violation) {
+            List<CheckResult> all = new ArrayList<>(checks);
+            all.removeIf(check -> check.name().equals(violation.invariant()));
+            all.add(new CheckResult(
+                    violation.invariant(),
+                    CheckStatus.UNDECIDED,
+                    null,
+                    "",
+                    "seed " + tried.seed()
+                            + " failed, but not when its faults and operations were repeated; the system may be nondeterministic: "
+                            + violation.detail()));
+            return new Finished(tried, states, all, coverage, fingerprint);
+        }
+
         private Optional<FailureShape> shape() {
             return Optional.ofNullable(tried.failure()).map(capsule -> FailureShape.of(capsule.violation()));
         }
@@ -69,7 +84,7 @@ final class CoverageRunner {
      * A run that has yet to be {@linkplain #confirm confirmed}. Its result is null if the instrumented classes threw an
      * exception.
      */
-    record Attempt(Scenario scenario, long seed, @Nullable Finished result) {}
+    record Attempt(PlannedRun run, @Nullable Finished result) {}
 
     CoverageRunner(HuntPlan plan, BooleanSupplier isOver) {
         this(plan.scenario().protocol(), plan.cover(), plan.mayEndRunsEarly(), isOver);
@@ -113,17 +128,17 @@ final class CoverageRunner {
     }
 
     /** Executes a run on a worker thread. */
-    Attempt attempt(Scenario scenario, long seed) {
+    Attempt attempt(PlannedRun run) {
         InstrumentedProtocol protocol = instrumented;
         if (protocol == null) {
-            return new Attempt(scenario, seed, execute(scenario, seed, null));
+            return new Attempt(run, execute(run, null));
         }
         Thread.currentThread().setContextClassLoader(protocol.loader());
         try {
-            return new Attempt(scenario, seed, execute(scenario, seed, protocol));
+            return new Attempt(run, execute(run, protocol));
         } catch (RuntimeException | LinkageError e) {
             // if instrumentation is not the cause, confirm() gets the same exception from the original classes
-            return new Attempt(scenario, seed, null);
+            return new Attempt(run, null);
         } finally {
             CountingThread.finish();
             Thread.currentThread().setContextClassLoader(originalLoader);
@@ -149,13 +164,13 @@ final class CoverageRunner {
                 && result.shape().equals(expected.shape())) {
             return result;
         }
-        disable("seed " + attempt.seed + " ran differently with instrumented classes;"
+        disable("seed " + attempt.run.seed() + " ran differently with instrumented classes;"
                 + " the protocol may depend on static state or be nondeterministic");
         return repeat(attempt);
     }
 
     private Finished repeat(Attempt attempt) {
-        return OrderedExecutor.callUnless(isOver, () -> execute(attempt.scenario, attempt.seed, null));
+        return OrderedExecutor.callUnless(isOver, () -> execute(attempt.run, null));
     }
 
     /** Returns the reason why branch coverage is disabled, or null if it is enabled. */
@@ -169,61 +184,68 @@ final class CoverageRunner {
         instrumented = null;
     }
 
-    private Finished execute(Scenario scenario, long seed, @Nullable InstrumentedProtocol protocol) {
-        Scenario runnable = protocol == null ? scenario : copy(scenario, protocol.loader());
-        PlannedRun planned = new PlannedRun(scenario, seed);
+    private Finished execute(PlannedRun planned, @Nullable InstrumentedProtocol protocol) {
         StopWatch watch = StopWatch.start();
-        if (!mayEndEarly || !EarlyEnd.isAllowed(runnable, seed)) {
-            return execute(planned, runnable, protocol, null, watch);
+        if (planned.rounds() != null) {
+            return play(planned, planned.rounds(), protocol, watch);
         }
-        EarlyEnd end = new EarlyEnd(runnable);
-        Finished finished = execute(planned, runnable, protocol, end, watch);
+        RunMeter meter = new RunMeter(planned, protocol, watch, notes);
+        if (!mayEndEarly || !EarlyEnd.isAllowed(meter.runnable(), planned.seed())) {
+            return execute(meter, null);
+        }
+        EarlyEnd end = new EarlyEnd(meter.runnable());
+        Finished finished = execute(meter, end);
         // a capsule replays the whole scenario, so a failure must be that of the whole run
-        return end.hasStopped() && !finished.hasPassed() ? execute(planned, runnable, protocol, null, watch) : finished;
+        return end.hasStopped() && !finished.hasPassed() ? execute(meter.repeating(planned), null) : finished;
     }
 
-    /** Executes {@code runnable}, which is the planned scenario with the classes of the instrumented protocol, if there is one. */
-    private Finished execute(
-            PlannedRun planned,
-            Scenario runnable,
-            @Nullable InstrumentedProtocol protocol,
-            @Nullable EarlyEnd end,
-            StopWatch watch) {
-        Coverage states = new Coverage(runnable.cluster());
-        Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
+    private Finished execute(RunMeter meter, @Nullable EarlyEnd end) {
+        Run run = Runner.prepare(meter.runnable(), meter.seed(), meter.observers(end));
         ProgressListener progress = ProgressListener.both(
                 run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
-        StepRecorder steps = new StepRecorder(run.scenario());
-        RunCoverage coverage = new RunCoverage(run, steps::satisfied);
-        if (steps.hasPhase()) {
-            run.listen(steps);
-        }
-        int[] hits = new int[protocol == null ? 0 : protocol.counters()];
-        if (protocol != null) {
-            CountingThread.start(hits);
-        }
+        meter.watch(run);
         Run.Checked checked = run.check(progress);
-        if (protocol != null) {
-            coverage.add(protocol, hits);
-        }
-        Set<Long> features = coverage.features();
-        features.addAll(states.states());
-        Tried tried = new Tried(
-                planned.scenario(),
-                planned.seed(),
-                run.simulation().events(),
-                watch.cpuSeconds(),
-                features,
-                steps.steps(),
-                coverage.effectiveFaults(),
-                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
-        return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes), run.fingerprint());
+        return meter.finish(checked.checks(), checked.violation().orElse(null));
     }
 
-    private static Scenario copy(Scenario scenario, ClassLoader loader) {
-        return scenario.toBuilder()
-                .options(Records.copy(scenario.options(), loader))
-                .administration(Records.copy(scenario.administration(), loader))
-                .unvalidated();
+    /** Plays a run with rounds. Unless it passes, the result is that of the scenario that it has recorded. */
+    private Finished play(
+            PlannedRun planned, Rounds.Plan plan, @Nullable InstrumentedProtocol protocol, StopWatch watch) {
+        RunMeter meter = new RunMeter(planned, protocol, watch, notes);
+        Rounds rounds = new Rounds(meter.runnable(), planned.seed(), plan, meter.observers(null), isOver);
+        meter.watch(rounds.run());
+        EndedRun ended = rounds.play();
+        meter.passed(rounds.sites());
+        Finished played = meter.finish(ended.checks(), null);
+        Violation violation = ended.violations().stream().findFirst().orElse(null);
+        if (Boolean.getBoolean("debug"))
+            System.err.println("ROUNDS seed " + planned.seed() + " cpu " + watch.cpuSeconds() + " ev "
+                    + played.tried().events() + " t "
+                    + rounds.run().simulation().nowNanos() / 1e9 + " lc "
+                    + played.coverage().leaderChanges() + " "
+                    + ended.checks().stream()
+                            .filter(c -> c.status() == CheckStatus.FAILED || c.status() == CheckStatus.UNDECIDED)
+                            .map(c -> c.name() + c.status() + " "
+                                    + c.reason().lines().findFirst().orElse(""))
+                            .toList());
+        if (violation == null && played.hasPassed()) {
+            return played;
+        }
+        Scenario recorded = violation == null ? rounds.prolonged() : rounds.recorded();
+        PlannedRun repeat = new PlannedRun(
+                planned.scenario().toBuilder()
+                        .faults(recorded.faults())
+                        .workload(recorded.workload())
+                        .duration(recorded.duration())
+                        .build(),
+                planned.seed());
+        Finished repeated = execute(meter.repeating(repeat), null);
+        if (Boolean.getBoolean("debug"))
+            System.err.println("   REPEAT " + (violation == null ? null : violation.timeNanos()) + " "
+                    + (repeated.tried().failure() == null
+                            ? null
+                            : repeated.tried().failure().violation().timeNanos() + " " + repeated.shape())
+                    + " " + repeated.hasPassed());
+        return violation != null && repeated.tried().failure() == null ? repeated.withLost(violation) : repeated;
     }
 }

@@ -91,7 +91,7 @@ final class Explorer implements Hunter {
 
     private CoverageRunner.Attempt attempt(PlannedRun run) {
         if (remote == null) {
-            return runner.attempt(run.scenario(), run.seed());
+            return runner.attempt(run);
         }
         Duration left = plan.budget() == null ? null : plan.budget().minusNanos(results.elapsedNanos());
         return remote.attempt(run, runner.disabledReason(), left);

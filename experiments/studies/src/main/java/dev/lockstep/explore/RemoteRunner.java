@@ -10,6 +10,7 @@ import dev.lockstep.explore.CoverageRunner.Finished;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.guided.BranchPoint;
 import dev.lockstep.explore.guided.Steps;
+import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Protocols;
@@ -59,6 +60,7 @@ public final class RemoteRunner {
             String lockstepVersion,
             JsonNode scenario,
             long seed,
+            Rounds.@Nullable Plan rounds,
             @Nullable List<String> cover,
             @Nullable String disabledReason,
             boolean mayEndEarly,
@@ -113,6 +115,7 @@ public final class RemoteRunner {
                     features,
                     new Steps(counts, moments),
                     effectiveFaults,
+                    coverage.sites(),
                     failure);
             return new Finished(tried, states, checks, coverage, fingerprint);
         }
@@ -139,6 +142,7 @@ public final class RemoteRunner {
                 LockstepVersion.current(),
                 ScenarioTree.of(run.scenario()).toJson(),
                 run.seed(),
+                run.rounds(),
                 disabledReason == null ? plan.cover() : null,
                 disabledReason,
                 plan.mayEndRunsEarly(),
@@ -150,7 +154,7 @@ public final class RemoteRunner {
                             + reply.exception.lines().findFirst().orElse(""),
                     new IllegalStateException("on an executor: " + reply.exception));
         }
-        return new Attempt(run.scenario(), run.seed(), reply.result == null ? null : reply.result.toFinished(run));
+        return new Attempt(run, reply.result == null ? null : reply.result.toFinished(run));
     }
 
     private String send(Request request) {
@@ -209,6 +213,6 @@ public final class RemoteRunner {
         if (request.disabledReason != null) {
             runner.disable(request.disabledReason);
         }
-        return runner.attempt(scenario, request.seed);
+        return runner.attempt(new PlannedRun(scenario, request.seed, request.rounds));
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.explore.guided.Steps;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     assertions
  * @param steps the steps of its replicas during the fault-injection phase
  * @param effectiveFaults the kinds of its faults that had an effect
+ * @param sites the known I/O sites, each reached if a fault followed it; null if the run had no rounds
  * @param failure replays the failed check; null if no check failed
  */
 public record Tried(
@@ -28,4 +30,5 @@ public record Tried(
         Set<Long> states,
         Steps steps,
         Set<FaultType> effectiveFaults,
+        @Nullable Items sites,
         @Nullable Capsule failure) {}

@@ -55,6 +55,7 @@ final class ScriptSimplifier {
                 script -> Stream.of(withoutSizes(withLetters(script)), withLetters(script), withoutSizes(script)),
                 script -> Stream.of(each(script, operation -> RecordCopy.with(operation, "key", FIRST_KEY))),
                 script -> oneByOne(script, ScriptSimplifier::asPut),
+                script -> Stream.of(each(script, operation -> RecordCopy.with(operation, "server", null))),
                 script -> oneByOne(script, ScriptSimplifier::atEarlierClients));
     }
 
@@ -97,7 +98,8 @@ final class ScriptSimplifier {
                         operation.kind() != OperationKind.GET && operation.kind() != OperationKind.PUT,
                         !operation.key().equals(FIRST_KEY),
                         operation.value() != null && operation.value().length() > 1,
-                        operation.size() != null)
+                        operation.size() != null,
+                        operation.server() != null)
                 .filter(isPresent -> isPresent)
                 .count();
         return new Complexity(
@@ -161,7 +163,8 @@ final class ScriptSimplifier {
                         operation.key(),
                         letter(operation.value(), values),
                         letter(operation.expected(), values),
-                        operation.size()));
+                        operation.size(),
+                        operation.server()));
     }
 
     private static @Nullable String letter(@Nullable String value, List<String> values) {

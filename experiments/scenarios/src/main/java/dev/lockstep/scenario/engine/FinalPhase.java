@@ -10,6 +10,7 @@ import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.ExternalSystem.Faults;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,42 +24,42 @@ record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration 
     /** Schedules the notification, if the run has a final phase. */
     static void schedule(RunComponents components, Host host) {
         if (!components.isStepped() && !components.deployment().finalPhase().isZero()) {
-            host.schedule(
-                    components.scenario().duration().toNanos(),
-                    new FinalPhase(
-                            GroupIds.of(components.scenario().groups(), components.cluster()),
-                            faultsOf(components),
-                            components.scenario().checksLinearizability(),
-                            components.deployment().finalPhase()));
+            host.schedule(components.scenario().duration().toNanos(), of(components.scenario(), components.healing()));
         }
     }
 
-    private static Faults faultsOf(RunComponents components) {
-        Scenario scenario = components.scenario();
-        Duration healed = components.healing().healed().orElse(null);
+    /** Returns the notification at the end of a scenario's duration. */
+    static FinalPhase of(Scenario scenario, HealingTimes healing) {
+        return new FinalPhase(
+                GroupIds.of(scenario.groups(), scenario.cluster()),
+                faultsOf(scenario, healing),
+                scenario.checksLinearizability(),
+                scenario.deployment().finalPhase());
+    }
+
+    private static Faults faultsOf(Scenario scenario, HealingTimes healing) {
+        Duration healed = healing.healed().orElse(null);
         if (healed == null || healed.compareTo(scenario.duration()) > 0) {
-            return healsExceptForTriggers(components) ? Faults.ARMED : Faults.ACTIVE;
+            return healsExceptForTriggers(scenario, healing) ? Faults.ARMED : Faults.ACTIVE;
         }
         Environment environment = new Environment(scenario);
         boolean isLossless =
                 environment.synchronousHop().filter(environment.hop()::equals).isPresent();
         if (!isLossless) {
             return Faults.HEALED;
-        } else if (components.plan().faults().faults().isEmpty()) {
+        } else if (healing.plan().faults().faults().isEmpty()) {
             return Faults.NONE;
         }
-        Duration recovery = Collections.max(ProtocolTimeouts.of(components.deployment()))
+        Duration recovery = Collections.max(ProtocolTimeouts.of(scenario.deployment()))
                 .multipliedBy(ExternalSystem.TIMEOUTS_TO_RECOVER);
         return healed.plus(recovery).compareTo(scenario.duration()) <= 0 ? Faults.SETTLED : Faults.HEALED;
     }
 
-    private static boolean healsExceptForTriggers(RunComponents components) {
-        List<Fault> faults = new ArrayList<>(components.plan().faults().faults());
+    private static boolean healsExceptForTriggers(Scenario scenario, HealingTimes healing) {
+        List<Fault> faults = new ArrayList<>(healing.plan().faults().faults());
         return faults.removeIf(fault -> FaultType.of(fault).injectsFaults())
-                && components
-                        .healing()
-                        .healed(new FaultPlan(faults))
-                        .filter(healed -> healed.compareTo(components.scenario().duration()) <= 0)
+                && healing.healed(new FaultPlan(faults))
+                        .filter(healed -> healed.compareTo(scenario.duration()) <= 0)
                         .isPresent();
     }
 

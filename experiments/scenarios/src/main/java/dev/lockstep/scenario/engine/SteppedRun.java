@@ -21,6 +21,7 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.scenario.syntax.FaultTypeNames;
 import java.time.Duration;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class SteppedRun {
+
+    private static final long MICROSECOND_NANOS = 1_000;
 
     private final RunComponents components;
     private final SimulatedRun run;
@@ -86,6 +89,10 @@ public final class SteppedRun {
         return new Run(run);
     }
 
+    public long nowNanos() {
+        return simulation.nowNanos();
+    }
+
     /** Returns the protocol's own object for a node, or null if the node is down. */
     public @Nullable Node node(int id) {
         return nodes[id];
@@ -113,12 +120,31 @@ public final class SteppedRun {
     public boolean runUntil(BooleanSupplier condition, long deadlineNanos) {
         return watched(() -> {
             while (!condition.getAsBoolean()) {
-                if (simulation.nowNanos() > deadlineNanos || !dispatch(() -> step(deadlineNanos))) {
+                if (simulation.nowNanos() > deadlineNanos || !stepUntil(deadlineNanos)) {
                     return condition.getAsBoolean();
                 }
             }
             return true;
         });
+    }
+
+    /**
+     * Advances to the next whole microsecond at which no event is due. An action at such an instant has the same effect as
+     * one that a scenario has planned for it.
+     */
+    public void advanceToFreeInstant() {
+        watched(() -> {
+            long instantNanos;
+            do {
+                instantNanos = (simulation.nowNanos() / MICROSECOND_NANOS + 1) * MICROSECOND_NANOS;
+                runUntil(() -> false, instantNanos - 1);
+            } while (stepUntil(instantNanos));
+            return true;
+        });
+    }
+
+    private boolean stepUntil(long deadlineNanos) {
+        return dispatch(() -> step(deadlineNanos));
     }
 
     private boolean step(long deadlineNanos) {
@@ -162,6 +188,19 @@ public final class SteppedRun {
         }
     }
 
+    /** Ends a fault that {@link #inject} has begun, unless it has ended. */
+    public void end(Fault fault) {
+        perform(
+                "end of " + fault.text(run.scenario().cluster()),
+                host -> components.injector().end(fault));
+    }
+
+    /** Begins the final phase of an external system now, as it begins in a scenario that describes the run so far. */
+    public void beginFinalPhase(Scenario recorded) {
+        FinalPhase phase = FinalPhase.of(recorded, HealingTimes.of(recorded, run.seed()));
+        perform(phase.describe(), phase);
+    }
+
     /**
      * Invokes an operation on the client with this node id.
      *
@@ -191,8 +230,15 @@ public final class SteppedRun {
 
     /** Ends the run now, and runs the end-of-run checks unless a violation has ended it. */
     public EndedRun finish() {
+        return finishAfter(() -> {});
+    }
+
+    /** Like {@link #finish}, after some last steps. A violation ends those early. */
+    public EndedRun finishAfter(Runnable steps) {
         return run.executeBy(() -> {
             requireNoFailure();
+            isWatched = true;
+            steps.run();
             simulation.stop();
             return simulation.run();
         });

@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 @Internal
 public final class AllowedFaults {
 
+    /** The undisturbed time, in longest timeouts, in which a node starts and fetches its state from the others. */
+    public static final int CATCH_UP_TIMEOUTS = 5;
+
     /** The fewest nodes that still have a majority without one of them. */
     private static final int MIN_COPIES = 3;
 

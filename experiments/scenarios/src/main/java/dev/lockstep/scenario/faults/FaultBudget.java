@@ -24,9 +24,6 @@ import java.util.stream.Stream;
  */
 final class FaultBudget {
 
-    /** The undisturbed time, in longest timeouts, in which a node starts and fetches its state from the others. */
-    private static final int CATCH_UP_TIMEOUTS = 5;
-
     private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
 
     private final FaultAssumptions model;
@@ -57,7 +54,7 @@ final class FaultBudget {
         this.sets = sets;
         this.plan = plan;
         this.ends = new FaultEnds(plan);
-        this.catchUpNanos = CATCH_UP_TIMEOUTS
+        this.catchUpNanos = AllowedFaults.CATCH_UP_TIMEOUTS
                 * Collections.max(ProtocolTimeouts.of(scenario.deployment())).toNanos();
         // omitting the drift of one clock can exceed the protocol's bound, if it compensated for another
         this.toleratedDrift = model.clockDrift() == null && model.nodes().isEmpty()

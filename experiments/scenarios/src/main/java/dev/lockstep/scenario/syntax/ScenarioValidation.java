@@ -7,6 +7,7 @@ import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -24,9 +25,14 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.KeyOwnership;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Preload;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.ScriptedOperation;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Validates the fields of a scenario against each other. Each check throws {@link IllegalArgumentException}. */
 public final class ScenarioValidation {
@@ -206,8 +212,34 @@ public final class ScenarioValidation {
         }
     }
 
+    private static void checkDirectReads(Scenario scenario, Workload workload) {
+        if (workload instanceof Phases all) {
+            all.phases().forEach(phase -> checkDirectReads(scenario, phase));
+        } else if (workload instanceof Script script) {
+            script.operations().stream()
+                    .map(ScriptedOperation::server)
+                    .filter(Objects::nonNull)
+                    .max(Integer::compare)
+                    .ifPresent(server -> {
+                        if (!scenario.deployment().capabilities().readsFromOneServer()) {
+                            throw new IllegalArgumentException(
+                                    "workload.script: server=" + server + " must not be set with protocol="
+                                            + scenario.protocol() + ", whose clients choose their replica");
+                        }
+                        int servers = GroupIds.of(scenario.groups(), scenario.cluster())
+                                .one()
+                                .servers();
+                        if (server >= servers) {
+                            throw new IllegalArgumentException("workload.script: server=" + server + " must be below "
+                                    + servers + ", the number of servers: the first is 0");
+                        }
+                    });
+        }
+    }
+
     private static void checkWorkloadTimes(Scenario scenario) {
         scenario.workload().requireClients(scenario.clients());
+        checkDirectReads(scenario, scenario.workload());
         Duration start = scenario.workload().start();
         if (scenario.clients() > 0 && start.compareTo(scenario.duration()) >= 0) {
             throw new IllegalArgumentException("workload.start=" + DurationText.format(start)

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.server.ClientConfig;
@@ -51,6 +52,10 @@ public final class Frames {
                 counted(plan.servers()),
                 plan.finalReads(),
                 counted(plan.resources()));
+    }
+
+    public static Frame of(long id, ExternalSystem.DirectRead read) {
+        return Frame.of(Kind.INVOKE, id, "direct", read.key(), read.server());
     }
 
     public static Frame of(long id, KeyValueOperation operation) {
@@ -116,7 +121,8 @@ public final class Frames {
 
     static Invoke invoke(Frame frame) {
         String key = frame.text(2);
-        KeyValueOperation operation = switch (frame.text(1)) {
+        Operation operation = switch (frame.text(1)) {
+            case "direct" -> new ExternalSystem.DirectRead(frame.integer(3), key);
             case "get" -> new KeyValueOperation.Get(key);
             case "put" -> new KeyValueOperation.Put(key, value(frame.text(3)));
             case "append" -> new KeyValueOperation.Append(key, value(frame.text(3)));

@@ -17,9 +17,11 @@ import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A client machine: executes the workload's operations, and finally reads the keys that it wrote from every server. */
@@ -27,6 +29,7 @@ public final class ClientProcess implements ThreadedGuest {
     private final ClientPlan plan;
     private final Constructor<? extends ServerClient> constructor;
     private final ConnectionPool pool;
+    private final List<ConnectionPool> poolOfServer;
     private final Set<String> writtenKeys;
     private @Nullable GuestServices services;
 
@@ -40,6 +43,9 @@ public final class ClientProcess implements ThreadedGuest {
         this.plan = plan;
         constructor = constructorOf(plan.className());
         pool = new ConnectionPool(constructor, plan.config(), plan.connections());
+        poolOfServer = IntStream.range(0, plan.servers().size())
+                .mapToObj(server -> new ConnectionPool(constructor, plan.configOf(server), 1))
+                .toList();
     }
 
     /** Creates a process for real threads, which unlike simulated ones run in parallel. */
@@ -90,6 +96,11 @@ public final class ClientProcess implements ThreadedGuest {
     }
 
     private ClientEvent execute(Invoke invoke, int revision) throws InterruptedException {
+        if (invoke.operation() instanceof ExternalSystem.DirectRead read) {
+            return poolOfServer
+                    .get(read.server())
+                    .execute(invoke.operationId(), new KeyValueOperation.Get(read.key()), false, revision);
+        }
         if (!(invoke.operation() instanceof KeyValueOperation operation)) {
             return new ClientEvent.Failed(invoke.operationId(), "not a key-value operation");
         }

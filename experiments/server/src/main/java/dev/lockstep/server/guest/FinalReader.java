@@ -2,7 +2,6 @@ package dev.lockstep.server.guest;
 
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
-import dev.lockstep.server.ClientConfig;
 import dev.lockstep.server.ClientPlan;
 import dev.lockstep.server.FinalReadEvent;
 import dev.lockstep.server.FinalReadEvent.FinalRead;
@@ -47,11 +46,7 @@ final class FinalReader {
     }
 
     private void readFrom(int server) {
-        ClientConfig all = plan.config();
-        ConnectionPool connection = new ConnectionPool(
-                constructor,
-                new ClientConfig(all.id(), List.of(plan.servers().get(server)), all.timeout(), all.settings()),
-                1);
+        ConnectionPool connection = new ConnectionPool(constructor, plan.configOf(server), 1);
         try {
             // a late write can unsettle a key again, so this continues until the run ends
             while (true) {

@@ -44,6 +44,8 @@ final class ChildNode implements Node {
     public void receive(NodeContext context, int from, Message message) {
         if (message instanceof Invoke invoke && invoke.operation() instanceof KeyValueOperation operation) {
             child.send(Frames.of(invoke.operationId(), operation));
+        } else if (message instanceof Invoke invoke && invoke.operation() instanceof ExternalSystem.DirectRead read) {
+            child.send(Frames.of(invoke.operationId(), read));
         } else if (message instanceof Invoke invoke) {
             context.emit(new ClientEvent.Failed(invoke.operationId(), "not a key-value operation"));
         } else if (message instanceof ExternalSystem.LoadEnded ended) {

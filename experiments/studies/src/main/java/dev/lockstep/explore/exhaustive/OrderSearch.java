@@ -222,6 +222,7 @@ public final class OrderSearch implements Hunter {
                 Set.of(),
                 Steps.NONE,
                 Set.of(),
+                null,
                 checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return () -> {
             results.add(tried, checked.checks());

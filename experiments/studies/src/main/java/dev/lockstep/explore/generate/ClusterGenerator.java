@@ -66,8 +66,13 @@ public final class ClusterGenerator {
     }
 
     /** Returns the user's scenario, which runs instead of a generated one that conflicts with a pin. */
-    Scenario base() {
+    public Scenario base() {
         return base;
+    }
+
+    /** Returns the user's cluster without faults, load or checks. */
+    Scenario idle() {
+        return idle;
     }
 
     public Pins pins() {

@@ -25,7 +25,7 @@ public final class DiskStalls {
      * The disk states that discard pending writes. A crash that ends a stall uses one, so that the backlog does not
      * keep the disk busy after the healing.
      */
-    static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
+    public static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
 
     /** Keeps the slowdown factor finite for a disk without latency. */
     private static final double MIN_SYNC_NANOS = 10_000;

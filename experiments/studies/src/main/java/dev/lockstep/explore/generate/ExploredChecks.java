@@ -143,6 +143,18 @@ final class ExploredChecks {
         return linearizability ? requested.withLinearizability() : requested;
     }
 
+    /** Returns whether the user's pins or checks need a run whose faults and load are planned in advance. */
+    boolean needsPlan() {
+        return endsQuietly || checksLeaks() || requested.checksApplication();
+    }
+
+    /** Returns the checks of a run whose faults heal at an unknown time. The default progress check needs no such time. */
+    Checks withoutDeadlines() {
+        Checks checks = RecordCopy.with(RecordCopy.with(asWritten(), "recovery", null), "synchronousHop", null)
+                .withLiveness(null);
+        return watchdog == null ? checks : checks.withoutWatchdog();
+    }
+
     /**
      * Returns the checks of a generated run.
      *

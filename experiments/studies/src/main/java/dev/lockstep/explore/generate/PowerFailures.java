@@ -46,7 +46,7 @@ public enum PowerFailures {
     }
 
     /** Returns the time by which the fault-injection phase is postponed. */
-    Duration warmUp() {
+    public Duration warmUp() {
         return this == AFTER_WRITEBACK ? WARM_UP : Duration.ZERO;
     }
 

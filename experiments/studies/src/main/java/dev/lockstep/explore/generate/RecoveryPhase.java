@@ -142,10 +142,14 @@ final class RecoveryPhase {
                                 ? null
                                 : clusters.base().pauses())
                 .shuffleTies(draw.happens("ties", HALF))
-                .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT))
+                .eventLimit(eventLimit(faulty))
                 .build();
         // the generated watchdog is the user's, extended by the time in which generated faults may stall progress
         return clusters.pins().without("checks.watchdog").applyTo(scenario, clusters.base());
+    }
+
+    static long eventLimit(Scenario cluster) {
+        return EVENT_LIMIT * Math.max(1, cluster.nodes() / NODES_PER_EVENT_LIMIT);
     }
 
     private ScenarioBuilder endQuietly(Load load) {

@@ -1,6 +1,7 @@
 package dev.lockstep.explore.guided;
 
 import dev.lockstep.coverage.CombinationCoverage;
+import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
@@ -10,15 +11,18 @@ import dev.lockstep.explore.enumerate.Enumeration;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
+import dev.lockstep.explore.generate.RoundsGenerator;
 import dev.lockstep.explore.generate.ShortRunGenerator;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
+import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +57,7 @@ public final class GuidedStrategy implements Strategy {
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
+    private final RoundsGenerator rounds;
     private final Pins pins;
     private final Corpus corpus;
     private final Iterator<PlannedRun> stored;
@@ -60,6 +65,9 @@ public final class GuidedStrategy implements Strategy {
     private final FamilyScheduler scheduler = new FamilyScheduler();
     private final CrashPoints crashPoints = new CrashPoints();
     private long planned;
+
+    /** The number of runs with a fault at each known I/O site. Drafts share it, so it is replaced, not modified. */
+    private Map<String, Integer> faultsAtSites = new TreeMap<>();
 
     /** The number of steps of each type in the latest short run that had any. Drafts share it, so it is replaced, not modified. */
     private SortedMap<StepType, Integer> shortSteps = new TreeMap<>(StepType.ORDER);
@@ -79,8 +87,12 @@ public final class GuidedStrategy implements Strategy {
             CorpusStore store,
             @Nullable CombinationCoverage before) {
         this.clusters = clusters;
-        this.families = families;
+        this.families = EnumSet.copyOf(families);
         this.swarm = new SwarmStrategy(clusters, false);
+        this.rounds = new RoundsGenerator(clusters);
+        if (!rounds.isApplicable() || !Rounds.canFail(clusters.base())) {
+            this.families.remove(RunFamily.ROUNDS);
+        }
         this.pins = clusters.pins();
         this.corpus = new Corpus(store);
         this.stored = store.stored().iterator();
@@ -111,6 +123,13 @@ public final class GuidedStrategy implements Strategy {
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
             case LONG ->
                 clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
+            case ROUNDS -> {
+                Map<String, Integer> sites = faultsAtSites;
+                yield Draft.of(() -> {
+                    Scenario idle = rounds.scenario(seed);
+                    return new PlannedRun(idle, seed, new Rounds.Plan(rounds.operations(idle), sites));
+                });
+            }
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
                 Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
@@ -127,6 +146,8 @@ public final class GuidedStrategy implements Strategy {
         } else if (enumeration.hasSingles()) {
             priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority);
         }
+        if (Integer.getInteger("rp", 1) == 0) priorities.remove(RunFamily.ROUNDS);
+        if (Integer.getInteger("rp", 1) < 0) return Map.of(RunFamily.ROUNDS, 1.0);
         if (corpus.isEmpty() || (clusters.hasApplication() && planned <= APPLICATION_RUNS_FIRST)) {
             priorities.remove(RunFamily.MUTATED);
         }
@@ -134,6 +155,16 @@ public final class GuidedStrategy implements Strategy {
     }
 
     private void learn(RunFamily family, long seed, Tried tried) {
+        Items sites = tried.sites();
+        if (sites != null) {
+            // the faults of such a run fit only its own timing, so it is no parent of mutants
+            scheduler.record(family, tried.events(), 0);
+            Map<String, Integer> updated = new TreeMap<>(faultsAtSites);
+            sites.unreached().forEach(site -> updated.putIfAbsent(site, 0));
+            sites.reached().forEach(site -> updated.merge(site, 1, Integer::sum));
+            faultsAtSites = updated;
+            return;
+        }
 
         scheduler.record(family, tried.events(), corpus.offer(tried));
         // a mutant with its parent's seed repeats the parent's steps

@@ -9,7 +9,10 @@ public enum RunFamily {
     /** Swarm runs, most with triggers. */
     LONG(2),
     /** Variants of the runs that reached something new. */
-    MUTATED(1);
+    MUTATED(1),
+
+    /** Runs whose faults are paced by the progress of the cluster. */
+    ROUNDS(Integer.getInteger("rp", 25));
 
     /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
     final double priority;

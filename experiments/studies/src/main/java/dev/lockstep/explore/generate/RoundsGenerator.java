@@ -1,0 +1,52 @@
+package dev.lockstep.explore.generate;
+
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Script;
+import java.util.List;
+import java.util.Set;
+
+/** Generates the cluster and the checks of a run with rounds. Its faults and operations are decided while it runs. */
+public final class RoundsGenerator {
+    /** The fraction of an expensive system's runs with generated options and networks, which slow down the simulation. */
+    private static final double VARIED = 0.1;
+
+    private final ClusterGenerator clusters;
+
+    public RoundsGenerator(ClusterGenerator clusters) {
+        this.clusters = clusters;
+    }
+
+    /** Returns whether writes can pace the faults, and the user has fixed nothing that needs a plan in advance. */
+    public boolean isApplicable() {
+        Scenario base = clusters.base();
+        Set<OperationKind> operations = operations(base);
+        return base.clients() > 0
+                && base.deployment().isLinearizable()
+                && (operations.contains(OperationKind.PUT) || operations.contains(OperationKind.APPEND))
+                && !clusters.checks().needsPlan()
+                && base.controllers() == null
+                && !UpgradeGenerator.hasUpgrade(base);
+    }
+
+    public Set<OperationKind> operations(Scenario cluster) {
+        return clusters.operations(cluster);
+    }
+
+    /** Returns a scenario without faults or load. */
+    public Scenario scenario(long seed) {
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
+        Scenario base = clusters.base();
+        Scenario cluster = base.deployment().capabilities().isExpensive() && !draw.happens("varied", VARIED)
+                ? clusters.idle()
+                : clusters.small(draw);
+        Scenario scenario = cluster.toBuilder()
+                .workload(new Script(List.of()))
+                .checks(clusters.checks().withoutDeadlines())
+                .shuffleTies(false)
+                .eventLimit(RecoveryPhase.eventLimit(cluster))
+                .build();
+        return clusters.pins().without("checks.watchdog").applyTo(scenario, scenario);
+    }
+}
