@@ -138,7 +138,7 @@ final class CausalTraceBuilder {
         if (!others.isEmpty()) {
             text.append(", and so ")
                     .append(others.stream().distinct().count() == 1 ? "does " : "do ")
-                    .append(names(others));
+                    .append(formatter.names(others));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {
@@ -179,11 +179,5 @@ final class CausalTraceBuilder {
         }
         return ", on " + formatter.trigger(dispatch)
                 + (dispatch.kind() == Dispatch.Kind.TIMER ? silence.before(dispatch) : "");
-    }
-
-    private String names(List<Integer> nodes) {
-        List<String> names = nodes.stream().distinct().map(formatter::name).toList();
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 }

@@ -28,6 +28,7 @@ import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Describes observed events in English: lifecycle, fault, client and administration events, and the protocol's own. */
@@ -88,6 +89,19 @@ final class EventFormatter {
     /** Returns the display name of a node. */
     String name(int node) {
         return cluster.nameOf(node);
+    }
+
+    /** Lists nodes by name, such as {@code node 1, node 2 and node 4}. */
+    String names(List<Integer> nodes) {
+        List<String> names = nodes.stream().distinct().map(this::name).toList();
+        int last = names.size() - 1;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** Returns the voters that a replica uses from an event on, by their ids in its group; null if it sets none. */
+    @Nullable
+    Set<Integer> voters(ObservedEvent observed) {
+        return cluster.isReplica(observed.node()) ? narrator.voters(observed.payload()) : null;
     }
 
     /** Describes a protocol event with its node. An event without a description is shown by its name and fields. */

@@ -9,11 +9,13 @@ import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,8 @@ final class EventSelector {
     private static final double FAULT_BONUS = 4;
     /** The score of a conflicting operation: above a major event, below a fault. */
     private static final double CONFLICT_SCORE = MAJOR_SCORE + FAULT_BONUS / 2;
+    /** The score of a membership change that determines a quorum of the violation, however old it is. */
+    private static final double VOTER_CHANGE_SCORE = MAJOR_SCORE + 3 * SHARED_VALUE_BONUS;
     /** The penalty for each later major event. */
     private static final double AGE_PENALTY = 0.3;
 
@@ -67,7 +71,7 @@ final class EventSelector {
     /**
      * A candidate event for the trace, with its score and its penalty per repetition.
      *
-     * @param period equal for events that no crash or restart separates; the violating event has its own
+     * @param period equal for events that no crash or restart separates; the violating event and each membership change have their own
      */
     record Candidate(
             ObservedEvent observed,
@@ -145,7 +149,30 @@ final class EventSelector {
             }
             laterMajorEvents += description.weight() == Weight.TURN && !isOfApplication ? 1 : 0;
         }
+        addVoterChanges(candidates, notables);
         return chosen(candidates, limit);
+    }
+
+    private void addVoterChanges(List<Candidate> candidates, List<ObservedEvent> events) {
+        for (VoterChanges.Change change : new VoterChanges(recording).behind(decisiveEvents(events))) {
+            ObservedEvent origin = change.origin();
+            candidates.removeIf(candidate -> candidate.observed().number() == origin.number());
+            EventFormatter.Description description = new EventFormatter.Description(Weight.TURN, change.clause(), true);
+            candidates.add(new Candidate(origin, description, VOTER_CHANGE_SCORE, 0, -1 - origin.number()));
+        }
+    }
+
+    /** Returns, for each node of the violation, the violating event or else the last of its most related events. */
+    private Collection<ObservedEvent> decisiveEvents(List<ObservedEvent> events) {
+        Comparator<ObservedEvent> relevance = Comparator.comparing(this::isViolating)
+                .thenComparingInt(observed -> scope.sharedWith(observed.payload()))
+                .thenComparingLong(ObservedEvent::number);
+        return events.stream()
+                .filter(observed -> scope.names(observed.node()))
+                .filter(observed -> violation == null || observed.event() <= violation.event())
+                .collect(Collectors.toMap(
+                        ObservedEvent::node, observed -> observed, BinaryOperator.maxBy(relevance), TreeMap::new))
+                .values();
     }
 
     /** Greedily picks the highest scores. Each pick lowers the score of other events of the same class and node. */

@@ -455,6 +455,10 @@ public final class Recording {
         return cluster;
     }
 
+    GroupIds groups() {
+        return groups;
+    }
+
     long seed() {
         return run.seed();
     }

@@ -4,12 +4,18 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Telling;
+import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.EntryText;
 import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.QuiescenceEvent;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RoleName;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes Raft's events in plain language, for causal traces. */
@@ -40,6 +46,26 @@ public final class RaftNarrator implements Narrator {
         }
         Telling telling = log(event);
         return telling == null ? membership(event) : telling;
+    }
+
+    @Override
+    public @Nullable Set<Integer> voters(ProtocolEvent event) {
+        if (event instanceof RaftEvent.ConfigurationUsed used) {
+            return voters(used.configuration());
+        } else if (event instanceof RaftEvent.Recovered recovered) {
+            Configuration latest = recovered.configuration();
+            for (int i = 0; i < recovered.entries().size(); i++) {
+                latest = Objects.requireNonNullElse(recovered.entries().get(i).configuration(), latest);
+            }
+            return voters(latest);
+        }
+        return null;
+    }
+
+    private static Set<Integer> voters(Configuration configuration) {
+        return IntStream.concat(configuration.voters().stream(), configuration.nextVoters().stream())
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Telling quiescence(int node, QuiescenceEvent event) {
