@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.List;
 
@@ -54,6 +55,20 @@ public sealed interface NodeLifecycle extends ProtocolEvent {
      * @param detail the exception and where it was thrown
      */
     record Failed(String detail) implements NodeLifecycle {}
+
+    /**
+     * A node's process exited in a way that the scenario declares as intended. Published before {@link Crashed}.
+     *
+     * @param detail a clause that describes the exit
+     */
+    @Internal
+    record Exited(String detail) implements NodeLifecycle {}
+
+    /** Returns whether the event means that its node ended by itself: it {@link Failed} or {@link Exited}. */
+    @Internal
+    static boolean endsByItself(ProtocolEvent event) {
+        return event instanceof Failed || event instanceof Exited;
+    }
 
     /** A node was paused. */
     record Paused() implements NodeLifecycle {}

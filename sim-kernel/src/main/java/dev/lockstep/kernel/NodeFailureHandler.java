@@ -47,10 +47,13 @@ final class NodeFailureHandler {
             throw observers.firstFailure().recordAndThrow(failure);
         }
         var violation = FailedCode.ofNode(node, names.apply(node), activity, failure);
-        if (!ProcessExit.isIntended(failure) && (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure))) {
+        boolean isIntended = ProcessExit.isIntended(failure);
+        if (!isIntended && (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure))) {
             throw observers.firstFailure().recordAndThrow(observers.at(violation, nowNanos, node));
         }
-        observers.publish(nowNanos, node, new NodeLifecycle.Failed(violation.detail()));
+        String detail = violation.detail();
+        observers.publish(
+                nowNanos, node, isIntended ? new NodeLifecycle.Exited(detail) : new NodeLifecycle.Failed(detail));
     }
 
     /** Schedules the restart of a node that crashed after a failure, if the policy has one. */

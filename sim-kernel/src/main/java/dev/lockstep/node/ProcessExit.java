@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ProcessExit extends RuntimeException {
-    /** The end of the reason of an {@link #intended} exit. */
-    public static final String AS_INTENDED = ", as intended";
 
     private static final long serialVersionUID = 1L;
 
@@ -70,7 +68,7 @@ public final class ProcessExit extends RuntimeException {
      * @param downtime the time until the node restarts; null if it stays down
      */
     public ProcessExit intended(@Nullable Duration downtime) {
-        String reason = "exits with status " + status + AS_INTENDED;
+        String reason = "exits with status " + status + ", as intended";
         ProcessExit copy = identified(reason, reason);
         copy.isIntended = true;
         copy.downtimeNanos = downtime == null ? Long.MAX_VALUE : downtime.toNanos();

@@ -27,7 +27,7 @@ public final class NodeFailureMeasure implements Measure {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        failures += event instanceof NodeLifecycle.Failed ? 1 : 0;
+        failures += NodeLifecycle.endsByItself(event) ? 1 : 0;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -171,7 +172,7 @@ final class CausalTraceBuilder {
     private String reason(ObservedEvent observed) {
         Dispatch dispatch = recording.graph().event(observed.event());
         if (dispatch == null
-                || EventFormatter.isIntendedExit(observed.payload())
+                || observed.payload() instanceof NodeLifecycle.Exited
                 || dispatch.node() != observed.node()
                 || dispatch.from() < 0
                 || dispatch.kind() == Dispatch.Kind.START) {

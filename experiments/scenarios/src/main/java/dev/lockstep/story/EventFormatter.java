@@ -10,7 +10,6 @@ import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -139,15 +138,13 @@ final class EventFormatter {
         return event.from() < 0 ? "outside" : event.from() == event.node() ? "itself" : name(event.from());
     }
 
-    static boolean isIntendedExit(ProtocolEvent event) {
-        return event instanceof NodeLifecycle.Failed failed && failed.detail().endsWith(ProcessExit.AS_INTENDED);
-    }
-
     private static Telling lifecycle(NodeLifecycle event) {
         if (event instanceof NodeLifecycle.Started started) {
             return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
         } else if (event instanceof NodeLifecycle.Failed failed) {
-            return Telling.turn((isIntendedExit(failed) ? "" : "fails: ") + failed.detail());
+            return Telling.turn("fails: " + failed.detail());
+        } else if (event instanceof NodeLifecycle.Exited exited) {
+            return Telling.turn(exited.detail());
         } else if (event instanceof NodeLifecycle.SyncedDataLost lost) {
             return Telling.turn("loses " + lost.text());
         } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.KEEP) {

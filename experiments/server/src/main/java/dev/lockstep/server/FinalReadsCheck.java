@@ -93,6 +93,7 @@ final class FinalReadsCheck implements Invariant {
                 ExternalSystem.FinalPhaseDue.class,
                 FinalReadEvent.class,
                 NodeLifecycle.Failed.class,
+                NodeLifecycle.Exited.class,
                 NodeLifecycle.Crashed.class,
                 FaultEvent.class,
                 LogLine.class);
@@ -121,7 +122,7 @@ final class FinalReadsCheck implements Invariant {
             key(read.key()).lastReads.put(read.server(), read);
         } else if (event instanceof FinalReadFailed failed) {
             lastErrors.put(failed.server(), failed.reason());
-        } else if (event instanceof NodeLifecycle.Failed && (node < cluster.servers() || cluster.isClient(node))) {
+        } else if (NodeLifecycle.endsByItself(event) && (node < cluster.servers() || cluster.isClient(node))) {
             exited.set(node);
             lastExitNanos = timeNanos;
         } else if (event instanceof NodeLifecycle.Crashed) {
