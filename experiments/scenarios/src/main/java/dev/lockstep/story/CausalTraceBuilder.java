@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -138,7 +139,7 @@ final class CausalTraceBuilder {
         if (!others.isEmpty()) {
             text.append(", and so ")
                     .append(others.stream().distinct().count() == 1 ? "does " : "do ")
-                    .append(names(others));
+                    .append(formatter.names(others));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {
@@ -171,7 +172,7 @@ final class CausalTraceBuilder {
     private String reason(ObservedEvent observed) {
         Dispatch dispatch = recording.graph().event(observed.event());
         if (dispatch == null
-                || EventFormatter.isIntendedExit(observed.payload())
+                || observed.payload() instanceof NodeLifecycle.Exited
                 || dispatch.node() != observed.node()
                 || dispatch.from() < 0
                 || dispatch.kind() == Dispatch.Kind.START) {
@@ -179,11 +180,5 @@ final class CausalTraceBuilder {
         }
         return ", on " + formatter.trigger(dispatch)
                 + (dispatch.kind() == Dispatch.Kind.TIMER ? silence.before(dispatch) : "");
-    }
-
-    private String names(List<Integer> nodes) {
-        List<String> names = nodes.stream().distinct().map(formatter::name).toList();
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 }

@@ -10,7 +10,6 @@ import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -28,6 +27,7 @@ import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Describes observed events in English: lifecycle, fault, client and administration events, and the protocol's own. */
@@ -90,6 +90,19 @@ final class EventFormatter {
         return cluster.nameOf(node);
     }
 
+    /** Lists nodes by name, such as {@code node 1, node 2 and node 4}. */
+    String names(List<Integer> nodes) {
+        List<String> names = nodes.stream().distinct().map(this::name).toList();
+        int last = names.size() - 1;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** Returns the voters that a replica uses from an event on, by their ids in its group; null if it sets none. */
+    @Nullable
+    Set<Integer> voters(ObservedEvent observed) {
+        return cluster.isReplica(observed.node()) ? narrator.voters(observed.payload()) : null;
+    }
+
     /** Describes a protocol event with its node. An event without a description is shown by its name and fields. */
     String sentence(ObservedEvent observed) {
         Description description = describe(observed);
@@ -125,15 +138,13 @@ final class EventFormatter {
         return event.from() < 0 ? "outside" : event.from() == event.node() ? "itself" : name(event.from());
     }
 
-    static boolean isIntendedExit(ProtocolEvent event) {
-        return event instanceof NodeLifecycle.Failed failed && failed.detail().endsWith(ProcessExit.AS_INTENDED);
-    }
-
     private static Telling lifecycle(NodeLifecycle event) {
         if (event instanceof NodeLifecycle.Started started) {
             return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
         } else if (event instanceof NodeLifecycle.Failed failed) {
-            return Telling.turn((isIntendedExit(failed) ? "" : "fails: ") + failed.detail());
+            return Telling.turn("fails: " + failed.detail());
+        } else if (event instanceof NodeLifecycle.Exited exited) {
+            return Telling.turn(exited.detail());
         } else if (event instanceof NodeLifecycle.SyncedDataLost lost) {
             return Telling.turn("loses " + lost.text());
         } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.KEEP) {
