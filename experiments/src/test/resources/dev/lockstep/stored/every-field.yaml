@@ -189,7 +189,8 @@ server:
     log: {leader: leading, forbidden: [corrupted], events: {elected: leading}}
   overrides: [{nodes: [0], from: 2s, options: {jars: [classes], arguments: [7001]}}]
   workload: {closedLoop: {thinkTime: 300ms, operations: {keys: {count: 3}}}}
-  faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms}]
+  faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms},
+    slowThreads: {node: 0, at: 1s, lasts: 1s, threads: "main|Thread.*"}]
 kinds:
   protocol: server
   nodes: 3

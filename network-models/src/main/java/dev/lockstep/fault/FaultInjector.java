@@ -6,6 +6,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.SyncedData;
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.network.ActiveRule;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.ModeledNetwork;
@@ -16,11 +17,13 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +82,9 @@ public final class FaultInjector {
 
     /** A description of the synced data that each fault destroyed, by fault index. */
     private final Map<Integer, String> losses = new TreeMap<>();
+
+    /** The delays that each fault applied to the threads of its nodes, by fault index. */
+    private final Map<Integer, List<ThreadDelay>> threadDelays = new TreeMap<>();
 
     private final Map<Integer, Fault> nextRestartSteps = new TreeMap<>();
     private @Nullable ClusterHealth health;
@@ -312,6 +318,24 @@ public final class FaultInjector {
             entries.get(index).exitReason = reason;
             begin(index);
         }
+    }
+
+    /** Returns the names of the threads that the fault at {@code index} has held, without those that differ only in numbers. */
+    @Internal
+    public List<String> heldThreads(int index) {
+        return threadNames(index, ThreadDelay::held);
+    }
+
+    List<String> threadNames(int index, Function<ThreadDelay, Collection<String>> names) {
+        return threadDelays.getOrDefault(index, List.of()).stream()
+                .map(names)
+                .flatMap(Collection::stream)
+                .distinct()
+                .toList();
+    }
+
+    void recordDelay(ActiveFault window, ThreadDelay delay) {
+        threadDelays.computeIfAbsent(window.index(), index -> new ArrayList<>()).add(delay);
     }
 
     void recordLoss(ActiveFault window, String data) {

@@ -52,6 +52,7 @@ public enum FaultType {
     PAUSE(new ProcessHandlers.Pause(), PAUSES, NODE, UNRESPONSIVE, End.WINDOW, NONE, MUTATED, PROCESSES),
     MEMORY_PRESSURE(new ResourceHandlers.MemoryPressure(), OTHER, NODE, UP, End.WINDOW, NONE, MUTATED, THREADS),
     SLOW(new ResourceHandlers.Slow(), SLOWNESS, NODE, UP, End.WINDOW, NONE, GENERATED, THREADS),
+    SLOW_THREADS(new ResourceHandlers.SlowThreads(), OTHER, NODE, UP, End.WINDOW, NONE, GENERATED, SIMULATOR),
     OVERLOAD(new ResourceHandlers.Overload(), OTHER, NODE, UP, End.WINDOW, NONE, GENERATED, THREADS),
     CLOCK(new ResourceHandlers.Clock(), CLOCKS, NODE, UP, End.WINDOW, NONE, GENERATED, THREADS),
     DISK_ERRORS(new DiskHandlers.DiskErrors(), OTHER, NODE, FAILING, End.WINDOW, OPTIONAL, MUTATED, THREADS),

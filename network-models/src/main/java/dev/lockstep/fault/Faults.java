@@ -293,6 +293,11 @@ public final class Faults {
             return new NodeFault.Stall(node, at, lasts, false);
         }
 
+        /** Holds some of the node's threads for up to {@code delay}, at half of their wake-ups. */
+        public NodeFault.SlowThreads slowThreads(Duration delay) {
+            return new NodeFault.SlowThreads(node, at, null, null, delay, 0.5);
+        }
+
         /** Injects garbage collection pauses of 200 ms, on average 1 s apart. */
         public NodeFault.MemoryPressure memoryPressure(Duration lasts) {
             return new NodeFault.MemoryPressure(node, at, lasts, Duration.ofMillis(200), Duration.ofSeconds(1));

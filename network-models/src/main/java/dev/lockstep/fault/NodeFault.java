@@ -9,7 +9,10 @@ import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** A fault of a single node: a process, disk, performance, clock or Byzantine fault. */
@@ -21,6 +24,7 @@ public sealed interface NodeFault extends Fault
                 NodeFault.Reboot,
                 NodeFault.Pause,
                 NodeFault.Slow,
+                NodeFault.SlowThreads,
                 NodeFault.Clock,
                 NodeFault.Byzantine,
                 NodeFault.DiskErrors,
@@ -320,6 +324,74 @@ public sealed interface NodeFault extends Fault
         @Override
         public Slow aimed(UnaryOperator<NodeTarget> aim) {
             return new Slow(aim.apply(node), at, lasts, cpuFactor, diskFactor);
+        }
+    }
+
+    /**
+     * Holds some threads of a node when they start or wake up, so that timers, messages and other threads overtake them.
+     * It requires a whole server or a threaded library, and continues across restarts.
+     *
+     * @param node the affected node
+     * @param at the start time
+     * @param lasts the duration, or null to last until healed
+     * @param threads a regular expression for the whole name of a slow thread. If null, the seed selects about a quarter
+     *     of the names, ignoring their numbers
+     * @param delay the longest time for which a thread is held; positive. Each time is uniformly distributed
+     * @param share the fraction of its wake-ups at which a slow thread is held, in (0, 1]
+     */
+    record SlowThreads(
+            NodeTarget node,
+            Duration at,
+            @Nullable Duration lasts,
+            @Nullable String threads,
+            @Default("50ms") Duration delay,
+            @Share @Default("0.5") double share)
+            implements NodeFault {
+
+        public SlowThreads {
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("lasts", lasts);
+            Quantities.requirePositive("delay", delay);
+            if (!(share > 0 && share <= 1)) {
+                throw new IllegalArgumentException("share=" + share + " must be above 0 and at most 1");
+            }
+            try {
+                Pattern.compile(Objects.requireNonNullElse(threads, ""));
+            } catch (PatternSyntaxException e) {
+                throw new IllegalArgumentException(
+                        "threads=" + threads + " must be a regular expression: " + e.getDescription(), e);
+            }
+        }
+
+        /** Returns a copy that ends after {@code time}. */
+        public SlowThreads lasting(Duration time) {
+            return new SlowThreads(node, at, time, threads, delay, share);
+        }
+
+        /** Returns a copy that holds the threads whose whole name matches a regular expression. */
+        public SlowThreads withThreads(String pattern) {
+            return new SlowThreads(node, at, lasts, pattern, delay, share);
+        }
+
+        /** Returns whether the fault singles out threads by name, instead of holding all or those that the seed selects. */
+        @Internal
+        public boolean namesThreads() {
+            return threads != null && !threads.equals(".*");
+        }
+
+        /** Returns a copy that holds a thread at the given fraction of its wake-ups. */
+        public SlowThreads withShare(double fraction) {
+            return new SlowThreads(node, at, lasts, threads, delay, fraction);
+        }
+
+        @Override
+        public @Nullable Duration window() {
+            return lasts;
+        }
+
+        @Override
+        public SlowThreads aimed(UnaryOperator<NodeTarget> aim) {
+            return new SlowThreads(aim.apply(node), at, lasts, threads, delay, share);
         }
     }
 

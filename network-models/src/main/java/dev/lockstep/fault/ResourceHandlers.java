@@ -8,6 +8,9 @@ import static dev.lockstep.fault.FaultText.window;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.host.Host;
+import dev.lockstep.hosting.ThreadDelay;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Mix;
 import java.math.BigDecimal;
@@ -88,6 +91,73 @@ final class ResourceHandlers {
         @Override
         public Slowdown slowdown(NodeFault.Slow fault) {
             return new Slowdown(fault.cpuFactor(), fault.diskFactor());
+        }
+    }
+
+    static final class SlowThreads extends FaultHandler<NodeFault.SlowThreads> {
+
+        SlowThreads() {
+            super(NodeFault.SlowThreads.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.SlowThreads fault, ActiveFault window, FaultInjector injector) {
+            Host host = injector.host();
+            int node = fault.node().id();
+            List<ThreadDelay> active = host.threadDelays(node);
+            if (active == null) {
+                throw new UnsupportedGuestException(
+                        "fault=\"" + fault.text()
+                                + "\" requires a whole server or a threaded library, but these nodes have no threads; use slow or pause instead");
+            }
+            ThreadDelay delay = new ThreadDelay(
+                    host.seed(), node, fault.threads(), fault.delay().toNanos(), fault.share());
+            active.add(delay);
+            injector.recordDelay(window, delay);
+            Runnable undo = () -> {
+                active.remove(delay);
+                if (host.isUp(node) && !delay.held().isEmpty()) {
+                    host.input(node, new ThreadDelay.ReleaseThreads());
+                }
+            };
+            return new Injection(undo, () -> !delay.held().isEmpty(), "no thread was held");
+        }
+
+        @Override
+        @Nullable
+        String whyNoEffect(NodeFault.SlowThreads fault, int index, @Nullable String reason, FaultInjector injector) {
+            List<String> seen = injector.threadNames(index, ThreadDelay::seen);
+            return reason == null || seen.isEmpty()
+                    ? reason
+                    : reason + " (threads that woke up: " + String.join(", ", seen) + ")";
+        }
+
+        @Override
+        String text(NodeFault.SlowThreads fault) {
+            return "slow threads on " + name(fault.node()) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(NodeFault.SlowThreads fault, Cluster cluster) {
+            return "threads of " + subject(fault.node(), cluster) + " slow down" + lasting(fault) + details(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.SlowThreads fault, Cluster cluster) {
+            return "the threads of " + subject(fault.node(), cluster) + " return to normal speed";
+        }
+
+        /** One named thread is simpler than all of them, or those that the seed selects. */
+        @Override
+        public long shapeComplexity(NodeFault.SlowThreads fault) {
+            return fault.namesThreads() ? 0 : 2;
+        }
+
+        private static FaultText.Details details(NodeFault.SlowThreads fault) {
+            return new FaultText.Details()
+                    .add("named ", fault.threads())
+                    .add("by up to ", DurationText.format(fault.delay()))
+                    .add("share ", fault.share(), 0.5);
         }
     }
 

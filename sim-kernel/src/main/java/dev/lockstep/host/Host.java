@@ -1,8 +1,11 @@
 package dev.lockstep.host;
 
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runtime that executes nodes, as seen by the workloads and faults that act on a run from outside.
@@ -150,6 +153,16 @@ public interface Host {
      * @param factor the positive multiplier of the cost model's times; above 1 is slower
      */
     void setCpuFactor(int node, double factor);
+
+    /**
+     * Returns the active delays of a node's threads, for the caller to change.
+     *
+     * @return null if no node of this host has simulated threads
+     */
+    @Internal
+    default @Nullable List<ThreadDelay> threadDelays(int node) {
+        return null;
+    }
 
     /** Scales a node's disk latency from now on. A factor above 1 is slower. A lower factor also applies to slowed syncs in progress. */
     void setDiskFactor(int node, double factor);

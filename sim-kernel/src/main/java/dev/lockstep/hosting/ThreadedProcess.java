@@ -18,4 +18,7 @@ public interface ThreadedProcess extends Runnable {
 
     /** Describes a few calls that have failed only because they are not simulated, and whose exceptions the process has caught. */
     List<String> survivedGaps();
+
+    /** Gives the process the delays of its node's threads. The host changes the list between callbacks. */
+    void follow(List<ThreadDelay> delays);
 }

@@ -4,6 +4,8 @@ import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.ThreadDelay;
+import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
@@ -20,7 +22,9 @@ import dev.lockstep.node.Purpose;
 import dev.lockstep.node.SocketStack;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -50,6 +54,7 @@ final class Callback implements NodeContext, StorageHost {
     private final EnumSlots drawSlots;
     private final ExitActions exitActions = new ExitActions();
     private final Map<Integer, SocketStack> sockets = new TreeMap<>();
+    private final Map<Integer, List<ThreadDelay>> threadDelays = new TreeMap<>();
     private boolean dependsOnJdk;
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
@@ -310,6 +315,11 @@ final class Callback implements NodeContext, StorageHost {
         return sockets;
     }
 
+    /** Returns the active delays of a node's threads, which all its incarnations share. */
+    List<ThreadDelay> threadDelays(int owner) {
+        return threadDelays.computeIfAbsent(owner, unused -> new ArrayList<>());
+    }
+
     boolean isJdkDependent() {
         return dependsOnJdk;
     }
@@ -327,6 +337,9 @@ final class Callback implements NodeContext, StorageHost {
         @Override
         public void onExit(Runnable release) {
             exitActions.add(node, release);
+            if (release instanceof ThreadedProcess process) {
+                process.follow(threadDelays(node));
+            }
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.SyncedData;
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -307,6 +308,12 @@ final class Partition implements EventLoop, Host {
     public void setDiskFactor(int node, double factor) {
         callback.storageOf(node).setDiskFactor(MachineLimits.requireFactor(factor));
         faultsChanged(node);
+    }
+
+    @Override
+    public List<ThreadDelay> threadDelays(int node) {
+        processor.boot(node, nowNanos());
+        return callback.threadDelays(node);
     }
 
     @Override

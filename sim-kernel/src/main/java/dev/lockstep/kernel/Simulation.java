@@ -9,6 +9,7 @@ import dev.lockstep.host.HostAction;
 import dev.lockstep.host.ServiceTimes;
 import dev.lockstep.host.SyncedData;
 import dev.lockstep.host.TriggerListener;
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.machine.TrafficCounter;
@@ -432,6 +433,14 @@ public final class Simulation implements Host, AutoCloseable {
     @Override
     public void setDiskFactor(int node, double factor) {
         enterOutsideCallback(node).setDiskFactor(node, factor);
+    }
+
+    @Internal
+    @Override
+    public @Nullable List<ThreadDelay> threadDelays(int node) {
+        // a node declares its threads when it boots
+        List<ThreadDelay> delays = enterOutsideCallback(node).threadDelays(node);
+        return hooks().dependsOnJdk() ? delays : null;
     }
 
     @Internal

@@ -51,6 +51,16 @@ public final class Runner {
         return run.dependsOnJdk();
     }
 
+    /** Returns whether the nodes of a scenario have simulated threads; false if the first replica cannot boot. */
+    @Internal
+    public static boolean hasThreads(Scenario scenario) {
+        try {
+            return dependsOnJdk(scenario);
+        } catch (RuntimeException reportedByTheRunsThemselves) {
+            return false;
+        }
+    }
+
     /**
      * Returns whether a node of a scenario creates a socket in the first seconds of a run. A protocol without threads
      * runs only until its first replica has booted.

@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import dev.lockstep.control.Decision;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
@@ -9,6 +10,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
@@ -25,6 +27,7 @@ import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Digests;
 import dev.lockstep.state.Parts;
 import dev.lockstep.trace.Dispatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,6 +67,12 @@ final class EventFormatter {
             return Description.of(Telling.step("logs " + LibraryLog.text(line)));
         } else if (event instanceof ApplicationEvent) {
             return Description.of(Telling.turn("emits " + event));
+        } else if (event instanceof ThreadDelay.ThreadHeld held) {
+            return new Description(
+                    Weight.DETAIL,
+                    "holds thread " + held.thread() + " for "
+                            + DurationText.format(Duration.ofNanos(held.delayNanos())),
+                    true);
         } else if (event instanceof AssertionEvent assertion) {
             return new Description(Weight.DETAIL, assertion.toString(), true);
         }

@@ -3,6 +3,10 @@ package dev.lockstep.shrink;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -21,6 +25,8 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -308,6 +314,35 @@ final class Descent {
             scenario = triggered;
             capsule = ofTriggered;
         }
+    }
+
+    /** Narrows the faults that slow down unnamed threads to the one name that reproduces the failure, if there is one. */
+    void nameSlowThreads(CandidateRunner runner) {
+        if (runner.isOver() || scenario.faults().faults().stream().noneMatch(Descent::hasUnnamedThreads)) {
+            return;
+        }
+        Set<String> patterns = new TreeSet<>();
+        Observer collector = (timeNanos, node, event) -> {
+            if (event instanceof ThreadDelay.ThreadHeld held) {
+                patterns.add(ThreadDelay.patternOf(held.thread()));
+            }
+        };
+        Run run = Runner.prepare(scenario, capsule.seed(), List.of(collector));
+        if (runner.unlessOver(isOver -> run.findViolation(ProgressListener.cancellingWhen(isOver)))
+                .isPresent()) {
+            exhaust(from -> patterns.stream().flatMap(pattern -> withThreads(pattern, from)), runner);
+        }
+    }
+
+    private static Stream<Scenario> withThreads(String pattern, Scenario from) {
+        List<Fault> faults = from.faults().faults().stream()
+                .map(fault -> hasUnnamedThreads(fault) ? ((NodeFault.SlowThreads) fault).withThreads(pattern) : fault)
+                .toList();
+        return Steps.built(from.toBuilder().faults(new FaultPlan(faults))).stream();
+    }
+
+    private static boolean hasUnnamedThreads(Fault fault) {
+        return fault instanceof NodeFault.SlowThreads slow && !slow.namesThreads();
     }
 
     /** Drops expensive checks that are unrelated to the failure, which speeds up all later runs. */

@@ -99,6 +99,7 @@ public final class Shrinker {
             if (scenario.deployment().capabilities().isExpensive()) {
                 descent.removeStepsFirst(runner);
             }
+            descent.nameSlowThreads(runner);
             // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
             runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
             descent.descendWithScript(runner, true);

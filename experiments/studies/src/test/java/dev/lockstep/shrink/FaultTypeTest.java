@@ -64,6 +64,7 @@ class FaultTypeTest {
             case PAUSE -> "pause: {node: 0, at: 317ms, lasts: 213ms}";
             case MEMORY_PRESSURE -> "memoryPressure: {node: 0, at: 317ms, lasts: 213ms, collection: 37ms}";
             case SLOW -> "slow: {node: 0, at: 317ms, lasts: 213ms, diskFactor: 17}";
+            case SLOW_THREADS -> "slowThreads: {node: 0, at: 317ms, lasts: 213ms, threads: applier, delay: 37ms}";
             case OVERLOAD -> "overload: {count: 4, at: 317ms, lasts: 213ms}";
             case CLOCK -> "clock: {node: 0, at: 317ms, lasts: 213ms, driftPartsPerMillion: 900000}";
             case DISK_ERRORS -> "diskErrors: {node: 1, at: 317ms, lasts: 213ms}";
@@ -102,7 +103,7 @@ class FaultTypeTest {
 
     /** Fingerprints would not show it: merely scheduling a fault changes them. */
     @ParameterizedTest
-    @EnumSource(FaultType.class)
+    @EnumSource(value = FaultType.class, mode = EnumSource.Mode.EXCLUDE, names = "SLOW_THREADS") // see SlowThreadsTest
     void itChangesTrafficOrLatency(FaultType type) {
         FaultPlan background = switch (type) {
             // without sockets, a reset loses only the messages that await a retransmission
@@ -133,7 +134,7 @@ class FaultTypeTest {
     @EnumSource(
             value = FaultType.class,
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"TRIGGER", "ROLLING_RESTART"}) // see TriggerTest and RollingRestartTest
+            names = {"TRIGGER", "ROLLING_RESTART", "SLOW_THREADS"}) // these have their own tests
     void itEndsWhenTheHealingTimeSays(FaultType type) {
         List<Long> ends = new ArrayList<>();
         Observer observer = (timeNanos, node, event) -> {
@@ -180,7 +181,7 @@ class FaultTypeTest {
     @ParameterizedTest
     @EnumSource(
             value = FaultType.class,
-            names = {"RESTORE_BACKUP", "CORRUPT_DISK", "RESET_CONNECTION", "TRIGGER"})
+            names = {"RESTORE_BACKUP", "CORRUPT_DISK", "RESET_CONNECTION", "SLOW_THREADS", "TRIGGER"})
     void realThreadsRejectItByName(FaultType type) {
         Scenario scenario = RAFT.toBuilder().faults(FaultPlan.of(example(type))).build();
 

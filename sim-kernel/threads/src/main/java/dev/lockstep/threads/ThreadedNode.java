@@ -1,5 +1,6 @@
 package dev.lockstep.threads;
 
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
@@ -86,7 +87,7 @@ final class ThreadedNode implements NodeWrapper {
                 process.tcp.receive(datagram);
             } else if (message instanceof Tcp.ResetConnections request) {
                 process.tcp.reset(request);
-            } else {
+            } else if (!(message instanceof ThreadDelay.ReleaseThreads)) {
                 process.accept(from, message);
             }
             process.run(context);
@@ -255,6 +256,11 @@ final class ThreadedNode implements NodeWrapper {
                         ? new Hangs(incarnation)
                                 .atEnd(monotonicNanos, isStarting, isStarting ? undeliveredNanos : Incarnation.NEVER)
                         : List.of();
+            }
+
+            @Override
+            public void follow(List<ThreadDelay> delays) {
+                incarnation.scheduler().follow(delays);
             }
 
             @Override

@@ -121,7 +121,9 @@ public final class ProlongedRuns {
         }
         return FaultType.of(fault).category() == FaultType.Category.CUTS
                 ? scenario.deployment().toleratedFaults().stream().allMatch(PermanentFault.CRASH::equals)
-                : fault instanceof NodeFault.Slow || fault instanceof LinkFault;
+                : fault instanceof NodeFault.Slow
+                        || fault instanceof NodeFault.SlowThreads
+                        || fault instanceof LinkFault;
     }
 
     private static Fault endingAt(Duration time, Fault fault) {

@@ -52,6 +52,7 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
                 windows.set(i, firings(windows.get(i), starts.getOrDefault(i, new DoubleSummaryStatistics())));
             } else if (reason == null) {
                 effective.add(fault);
+                windows.set(i, naming(injector.heldThreads(i), windows.get(i)));
                 String lost = injector.lostData(i);
                 if (lost != null) {
                     lostData.put(fault, lost);
@@ -72,6 +73,15 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
         Set<Fault> endless =
                 effective.stream().filter(fault -> ends.of(fault) == null).collect(Collectors.toSet());
         return new FaultOutcomes(List.copyOf(windows), new FaultPlan(effective), lostData, endless);
+    }
+
+    private static FaultWindow naming(List<String> heldThreads, FaultWindow window) {
+        return heldThreads.isEmpty()
+                ? window
+                : new FaultWindow(
+                        window.fault() + " (held " + String.join(", ", heldThreads) + ")",
+                        window.fromSeconds(),
+                        window.untilSeconds());
     }
 
     /** Returns the same outcomes with each fault on a machine replaced by one fault for each of its replicas. */

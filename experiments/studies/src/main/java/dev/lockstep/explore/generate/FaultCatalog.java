@@ -3,7 +3,6 @@ package dev.lockstep.explore.generate;
 import com.google.common.base.Suppliers;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
 import dev.lockstep.explore.generate.FaultVariant.Slot;
 import dev.lockstep.explore.generate.FaultVariant.Target;
@@ -44,8 +43,8 @@ public final class FaultCatalog {
     private static final double HALF = 0.5;
     private static final String THE_CLUSTER = "the cluster";
     private static final int RARE = 1;
-    private static final int COMMON = 4;
-    private static final int FREQUENT = 8;
+    static final int COMMON = 4;
+    static final int FREQUENT = 8;
 
     private final Deployment<?> deployment;
     private final Cluster cluster;
@@ -53,6 +52,7 @@ public final class FaultCatalog {
     private final double toleratedDrift;
     private final boolean hasDatagrams;
     private final boolean usesSockets;
+    private final boolean hasThreads;
     private final List<NodeTarget> replicas;
 
     /** The first two replicas, for faults that cannot follow a role. */
@@ -67,19 +67,28 @@ public final class FaultCatalog {
     /** Creates the catalogs of one protocol's generated clusters. Safe for use by several threads. */
     public static final class Factory {
 
-        /** Omits the faults that act on sockets. */
+        /** Omits the faults that act on sockets or threads. */
         public static final Factory WITHOUT_SOCKETS = new Factory(() -> false);
 
         private final Supplier<Boolean> usesSockets;
 
+        private final Supplier<Boolean> hasThreads;
+
         Factory(Supplier<Boolean> usesSockets) {
-            this.usesSockets = usesSockets;
+            this(usesSockets, () -> false);
         }
 
-        /** Returns a factory that may start {@code idle} once, on first use, to see whether its nodes open sockets. */
+        private Factory(Supplier<Boolean> usesSockets, Supplier<Boolean> hasThreads) {
+            this.usesSockets = usesSockets;
+            this.hasThreads = hasThreads;
+        }
+
+        /** Returns a factory that may start {@code idle} on first use, to see whether its nodes have sockets and threads. */
         public static Factory probing(Scenario idle) {
-            return new Factory(Suppliers.memoize(
-                    () -> idle.deployment().capabilities().hasOpaqueMessages() || Runner.usesSockets(idle)));
+            Supplier<Boolean> isServer = () -> idle.deployment().capabilities().hasOpaqueMessages();
+            return new Factory(
+                    Suppliers.memoize(() -> isServer.get() || Runner.usesSockets(idle)),
+                    Suppliers.memoize(() -> isServer.get() || Runner.hasThreads(idle)));
         }
 
         boolean usesSockets() {
@@ -88,11 +97,12 @@ public final class FaultCatalog {
 
         /** Returns the catalog of one group of a scenario. */
         FaultCatalog of(Scenario scenario) {
-            return new FaultCatalog(scenario, usesSockets());
+            return new FaultCatalog(scenario, usesSockets(), hasThreads.get());
         }
     }
 
-    private FaultCatalog(Scenario scenario, boolean usesSockets) {
+    private FaultCatalog(Scenario scenario, boolean usesSockets, boolean hasThreads) {
+        this.hasThreads = hasThreads;
         this.deployment = FocusGroup.alone(scenario);
         this.cluster = deployment.cluster();
         this.allowed = new AllowedFaults(scenario);
@@ -145,6 +155,10 @@ public final class FaultCatalog {
 
     double toleratedDrift() {
         return toleratedDrift;
+    }
+
+    boolean hasThreads() {
+        return hasThreads;
     }
 
     boolean hasDatagrams() {
@@ -250,6 +264,16 @@ public final class FaultCatalog {
                         "", COMMON, machines, slot -> new NodeFault.Pause(slot.node(), slot.at(), slot.lasts())));
             case MEMORY_PRESSURE -> List.of(row.one("", RARE, byRole, SlotFaults::memoryPressure));
             case SLOW -> slowdowns(row, machines);
+            case SLOW_THREADS ->
+                when(
+                        hasThreads,
+                        row.one(
+                                        "",
+                                        FREQUENT,
+                                        concat(all, byRole),
+                                        slot -> SlowThreadGenerator.on(
+                                                slot.node(), slot.draw(), slot.times(), slot.at(), slot.lasts()))
+                                .using(Budget.SLOW_THREADS));
             case OVERLOAD ->
                 List.of(row.one("", RARE, wholeCluster(), this::overload).using(Budget.SLOWDOWN));
             case CLOCK -> clocks(row);
@@ -291,12 +315,12 @@ public final class FaultCatalog {
                                 COMMON,
                                 links(),
                                 slot -> new NodeFault.ResetConnection(slot.node(), slot.at(), slot.peers())));
-            case PARTITION -> replicas.size() < 2 ? List.of() : partitions(row);
+            case PARTITION -> replicas.size() < 2 ? List.of() : LinkVariants.partitions(row, cluster, byRole, links());
             case ISOLATE ->
                 List.of(row.one(
                         "", FREQUENT, machines, slot -> new LinkFault.Isolate(slot.node(), slot.at(), slot.lasts())));
-            case ONE_WAY -> oneWay(row);
-            case DEGRADE -> degradations(row);
+            case ONE_WAY -> LinkVariants.oneWay(row, links());
+            case DEGRADE -> LinkVariants.degradations(row, machines, hasDatagrams);
             case DROP_MESSAGES ->
                 when(
                         hasDatagrams,
@@ -309,7 +333,7 @@ public final class FaultCatalog {
     }
 
     /** Creates the variants of one kind. Their names begin with its name in scenario files. */
-    private record Row(FaultType type) {
+    record Row(FaultType type) {
 
         FaultVariant one(String detail, int weight, List<Target> targets, Function<Slot, Fault> generator) {
             return many(detail, weight, targets, generator.andThen(List::of));
@@ -443,69 +467,6 @@ public final class FaultCatalog {
         return variants;
     }
 
-    private List<FaultVariant> partitions(Row row) {
-        Function<Slot, Fault> oneLink =
-                slot -> new LinkFault.Partition(slot.at(), slot.lasts(), List.of(slot.self(), slot.peers()));
-        return List.of(
-                row.one(
-                        "one link",
-                        COMMON,
-                        links().stream().filter(link -> !link.peers().isEmpty()).toList(),
-                        oneLink),
-                row.one("with clients", FREQUENT, byRole, slot -> SlotFaults.split(slot, cluster, 0)),
-                row.many(
-                        "with late messages",
-                        FREQUENT,
-                        byRole,
-                        slot -> SlotFaults.splitWithLateMessages(slot, cluster)),
-                row.one(
-                        "with replicas and clients",
-                        COMMON,
-                        byRole,
-                        slot -> SlotFaults.split(slot, cluster, replicas.size() / 2)));
-    }
-
-    private List<FaultVariant> oneWay(Row row) {
-        return List.of(
-                row.one(
-                        "outgoing",
-                        COMMON,
-                        links(),
-                        slot -> new LinkFault.OneWay(slot.at(), slot.lasts(), slot.self(), slot.peers())),
-                row.one(
-                        "incoming",
-                        COMMON,
-                        links(),
-                        slot -> new LinkFault.OneWay(slot.at(), slot.lasts(), slot.peers(), slot.self())));
-    }
-
-    private List<FaultVariant> degradations(Row row) {
-        List<Target> targets = concat(byRole, all);
-        return concat(
-                List.of(
-                        row.one(
-                                "delay",
-                                FREQUENT,
-                                targets,
-                                slot -> SlotFaults.degrade(slot, SlotFaults.delay(slot), 0, 0)),
-                        row.one(
-                                "loss",
-                                COMMON,
-                                targets,
-                                slot -> SlotFaults.degrade(
-                                        slot,
-                                        DurationDistribution.constant(Duration.ZERO),
-                                        slot.draw().oneOf("loss", List.of(0.2, HALF, 0.9)),
-                                        0))),
-                when(
-                        hasDatagrams,
-                        row.one(
-                                "duplication",
-                                COMMON,
-                                targets,
-                                slot -> SlotFaults.degrade(slot, SlotFaults.delay(slot), 0, 1))));
-    }
-
     private List<Fault> trigger(Slot slot) {
         if (slot.stepCounts().isEmpty()) {
             return List.of();
@@ -517,11 +478,11 @@ public final class FaultCatalog {
                         .toList();
     }
 
-    private static List<FaultVariant> when(boolean applies, FaultVariant variant) {
+    static List<FaultVariant> when(boolean applies, FaultVariant variant) {
         return applies ? List.of(variant) : List.of();
     }
 
-    private static <T> List<T> concat(List<T> first, List<T> second) {
+    static <T> List<T> concat(List<T> first, List<T> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

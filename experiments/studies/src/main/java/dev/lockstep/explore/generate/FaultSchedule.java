@@ -69,6 +69,19 @@ record FaultSchedule(
      */
     static FaultSchedule ofFaults(
             long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times, boolean honestClients) {
+        FaultSchedule schedule = ofOtherFaults(seed, draw, catalog, from, times, honestClients);
+        return catalog.hasThreads() && draw.happens("slow threads", HALF)
+                ? schedule.with(SlowThreadGenerator.onAllReplicas(
+                        draw,
+                        catalog.deployment().cluster(),
+                        times,
+                        from,
+                        times.healAt().minus(from)))
+                : schedule;
+    }
+
+    private static FaultSchedule ofOtherFaults(
+            long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times, boolean honestClients) {
         Deployment<?> deployment = catalog.deployment();
         Duration healAt = times.healAt();
         RandomAdministration administration = administration(draw, deployment, from, healAt);

@@ -30,6 +30,7 @@ public record FaultVariant(
         NONE,
         /** Overlapping slowdowns multiply, and the backlog would outlast the healing. */
         SLOWDOWN,
+        SLOW_THREADS,
         CLOCK_DRIFT,
         /** A replica that is Byzantine or loses synced data. */
         FAULTY_REPLICA,
@@ -99,7 +100,7 @@ public record FaultVariant(
             return false;
         }
         return switch (type) {
-            case REBOOT, OVERLOAD, CLOCK -> false;
+            case REBOOT, OVERLOAD, SLOW_THREADS, CLOCK -> false;
             case BYZANTINE -> budget == Budget.FAULTY_REPLICA;
             default -> budget != Budget.FAULTY_REPLICA;
         };

@@ -70,6 +70,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     ANY,
                     "would forge signed values in protocols that do not model signatures",
                     "faults.byzantine.behaviour=forged-values"),
+            of(ANY, "generated only for nodes that have threads", "faults.slowThreads"),
             of(ANY, "generated only for protocols that use sockets", "faults.kill", "faults.resetConnection"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
             of(

@@ -124,6 +124,7 @@ public final class Incarnation {
         this.clockNanos = clockNanos;
         scheduler.advanceTo(monotonicNanos);
         execute();
+        scheduler.held.report(this);
         InvariantViolation deadlock = hasEnded() ? null : Deadlocks.find(this);
         if (deadlock != null) {
             end(deadlock);

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
+import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.node.RuntimeFeature;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +42,9 @@ public final class Scheduler {
 
     private static final int MAX_SWITCHES_PER_INSTANT = 200_000;
 
+    /** Threads that switch more often in one instant are probably waiting for a held thread. */
+    private static final int MAX_SWITCHES_WHILE_HOLDING = 2_000;
+
     private final Incarnation incarnation;
     private final Choices choices;
     private final Incarnation.Settings settings;
@@ -52,6 +56,8 @@ public final class Scheduler {
 
     /** The threads that have blocked on a lock or a join since the last deadlock search. */
     final List<GuestThread> newlyBlocked = new ArrayList<>();
+
+    final HeldThreads held = new HeldThreads(ready);
 
     /** Null if threads are not preempted at race points. */
     final @Nullable Races races;
@@ -113,8 +119,19 @@ public final class Scheduler {
             if (thread.deadline != Incarnation.NEVER) {
                 sleepers.remove(thread);
             }
+            makeRunnable(thread);
+        }
+    }
+
+    private void makeRunnable(GuestThread thread) {
+        if (switches > MAX_SWITCHES_WHILE_HOLDING || !held.hold(thread, nowNanos)) {
             ready.add(thread);
         }
+    }
+
+    /** Implements {@link dev.lockstep.hosting.ThreadedProcess#follow}. */
+    public void follow(List<ThreadDelay> delays) {
+        held.delays = delays;
     }
 
     /** Possibly preempts the running thread. Called before each lock acquisition. */
@@ -174,6 +191,10 @@ public final class Scheduler {
         GuestThread thread = running();
         if (!isOnBorrowedStack) {
             thread.spin.addSlice(SLICE_NANOS);
+            if (!thread.spin.isPolling()) {
+                // it may be spinning until a held thread has run; a thread that polls is excused meanwhile
+                held.releaseAll();
+            }
             if (thread.spin.exceeds(settings.spinLimitNanos(), threads(), !usesSockets)) {
                 throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
                         + " ms of virtual time without waiting"
@@ -293,6 +314,9 @@ public final class Scheduler {
      */
     @Nullable
     GuestThread next() {
+        if (switches > MAX_SWITCHES_WHILE_HOLDING) {
+            held.releaseAll();
+        }
         if (inspected != null) {
             running = inspected;
             inspected = null;
@@ -342,7 +366,7 @@ public final class Scheduler {
         thread.hasStarted = true;
         virtualThreads += thread.isVirtual ? 1 : 0;
         alive.put(thread.id, thread);
-        ready.add(thread);
+        makeRunnable(thread);
     }
 
     void terminated(GuestThread thread) {
@@ -358,13 +382,15 @@ public final class Scheduler {
     void advanceTo(long monotonicNanos) {
         nowNanos = monotonicNanos;
         switches = 0;
+        held.releaseUntil(nowNanos);
         while (!sleepers.isEmpty() && sleepers.first().deadline <= nowNanos) {
             wake(sleepers.first());
         }
     }
 
     long nextDeadline() {
-        return sleepers.isEmpty() || hasEnded ? Incarnation.NEVER : sleepers.first().deadline;
+        long sleeper = sleepers.isEmpty() ? Incarnation.NEVER : sleepers.first().deadline;
+        return hasEnded ? Incarnation.NEVER : Math.min(sleeper, held.nextDeadline());
     }
 
     /** Asks a blocked thread to record its stack trace when the host next runs this incarnation. */
