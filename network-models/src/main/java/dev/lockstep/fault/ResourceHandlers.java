@@ -9,8 +9,7 @@ import static dev.lockstep.fault.FaultText.window;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.Host;
-import dev.lockstep.hosting.ThreadDelay;
-import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Mix;
 import java.math.BigDecimal;
@@ -105,11 +104,6 @@ final class ResourceHandlers {
             Host host = injector.host();
             int node = fault.node().id();
             List<ThreadDelay> active = host.threadDelays(node);
-            if (active == null) {
-                throw new UnsupportedGuestException(
-                        "fault=\"" + fault.text()
-                                + "\" requires a whole server or a threaded library, but these nodes have no threads; use slow or pause instead");
-            }
             ThreadDelay delay = new ThreadDelay(
                     host.seed(), node, fault.threads(), fault.delay().toNanos(), fault.share());
             active.add(delay);

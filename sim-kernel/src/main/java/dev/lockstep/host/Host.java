@@ -1,11 +1,10 @@
 package dev.lockstep.host;
 
-import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.ThreadDelay;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The runtime that executes nodes, as seen by the workloads and faults that act on a run from outside.
@@ -157,11 +156,11 @@ public interface Host {
     /**
      * Returns the active delays of a node's threads, for the caller to change.
      *
-     * @return null if no node of this host has simulated threads
+     * @throws UnsupportedOperationException if this host does not run in virtual time
      */
     @Internal
-    default @Nullable List<ThreadDelay> threadDelays(int node) {
-        return null;
+    default List<ThreadDelay> threadDelays(int node) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support slowThreads");
     }
 
     /** Scales a node's disk latency from now on. A factor above 1 is slower. A lower factor also applies to slowed syncs in progress. */

@@ -1,6 +1,7 @@
 package dev.lockstep.hosting;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.ThreadDelay;
 import java.util.List;
 
 /**

@@ -6,13 +6,13 @@ import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.SyncedData;
-import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.SocketStack;
+import dev.lockstep.node.ThreadDelay;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import dev.lockstep.host.HostAction;
 import dev.lockstep.host.ServiceTimes;
 import dev.lockstep.host.SyncedData;
 import dev.lockstep.host.TriggerListener;
-import dev.lockstep.hosting.ThreadDelay;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.machine.TrafficCounter;
@@ -18,6 +18,7 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.node.Timer;
 import dev.lockstep.trace.DispatchListener;
 import java.util.List;
@@ -437,10 +438,15 @@ public final class Simulation implements Host, AutoCloseable {
 
     @Internal
     @Override
-    public @Nullable List<ThreadDelay> threadDelays(int node) {
+    public List<ThreadDelay> threadDelays(int node) {
         // a node declares its threads when it boots
         List<ThreadDelay> delays = enterOutsideCallback(node).threadDelays(node);
-        return hooks().dependsOnJdk() ? delays : null;
+        if (!hooks().dependsOnJdk()) {
+            throw new UnsupportedGuestException(
+                    "the fault slowThreads requires a whole server or a threaded library, but node " + node
+                            + " has no threads; use slow or pause instead");
+        }
+        return delays;
     }
 
     @Internal

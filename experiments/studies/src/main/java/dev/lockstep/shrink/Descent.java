@@ -6,7 +6,7 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.host.Observer;
-import dev.lockstep.hosting.ThreadDelay;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;

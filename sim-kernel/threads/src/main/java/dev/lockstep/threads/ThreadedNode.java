@@ -1,6 +1,5 @@
 package dev.lockstep.threads;
 
-import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
@@ -9,6 +8,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.node.Timer;
 import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.files.MappedFiles;

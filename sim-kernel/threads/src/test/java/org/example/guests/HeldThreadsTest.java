@@ -2,8 +2,8 @@ package org.example.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.threads.GuestProgram;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
-import dev.lockstep.hosting.ThreadDelay;
+import dev.lockstep.node.ThreadDelay;
 import java.util.ArrayList;
 import java.util.List;
 

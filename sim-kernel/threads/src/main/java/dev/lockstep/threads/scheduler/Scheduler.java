@@ -1,7 +1,7 @@
 package dev.lockstep.threads.scheduler;
 
-import dev.lockstep.hosting.ThreadDelay;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.ThreadDelay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

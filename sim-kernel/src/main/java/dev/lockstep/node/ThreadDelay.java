@@ -1,8 +1,5 @@
-package dev.lockstep.hosting;
+package dev.lockstep.node;
 
-import dev.lockstep.node.DiagnosticEvent;
-import dev.lockstep.node.Internal;
-import dev.lockstep.node.Message;
 import dev.lockstep.random.Mix;
 import java.util.Collection;
 import java.util.Collections;
