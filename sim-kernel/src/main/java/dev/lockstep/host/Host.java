@@ -3,6 +3,8 @@ package dev.lockstep.host;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.ThreadDelay;
+import java.util.List;
 
 /**
  * The runtime that executes nodes, as seen by the workloads and faults that act on a run from outside.
@@ -150,6 +152,16 @@ public interface Host {
      * @param factor the positive multiplier of the cost model's times; above 1 is slower
      */
     void setCpuFactor(int node, double factor);
+
+    /**
+     * Returns the active delays of a node's threads, for the caller to change.
+     *
+     * @throws UnsupportedOperationException if this host does not run in virtual time
+     */
+    @Internal
+    default List<ThreadDelay> threadDelays(int node) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support slowThreads");
+    }
 
     /** Scales a node's disk latency from now on. A factor above 1 is slower. A lower factor also applies to slowed syncs in progress. */
     void setDiskFactor(int node, double factor);

@@ -12,6 +12,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.SocketStack;
+import dev.lockstep.node.ThreadDelay;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -307,6 +308,12 @@ final class Partition implements EventLoop, Host {
     public void setDiskFactor(int node, double factor) {
         callback.storageOf(node).setDiskFactor(MachineLimits.requireFactor(factor));
         faultsChanged(node);
+    }
+
+    @Override
+    public List<ThreadDelay> threadDelays(int node) {
+        processor.boot(node, nowNanos());
+        return callback.threadDelays(node);
     }
 
     @Override

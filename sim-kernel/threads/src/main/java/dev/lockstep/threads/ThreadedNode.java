@@ -8,6 +8,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.ThreadDelay;
 import dev.lockstep.node.Timer;
 import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.files.MappedFiles;
@@ -86,7 +87,7 @@ final class ThreadedNode implements NodeWrapper {
                 process.tcp.receive(datagram);
             } else if (message instanceof Tcp.ResetConnections request) {
                 process.tcp.reset(request);
-            } else {
+            } else if (!(message instanceof ThreadDelay.ReleaseThreads)) {
                 process.accept(from, message);
             }
             process.run(context);
@@ -255,6 +256,11 @@ final class ThreadedNode implements NodeWrapper {
                         ? new Hangs(incarnation)
                                 .atEnd(monotonicNanos, isStarting, isStarting ? undeliveredNanos : Incarnation.NEVER)
                         : List.of();
+            }
+
+            @Override
+            public void follow(List<ThreadDelay> delays) {
+                incarnation.scheduler().follow(delays);
             }
 
             @Override
