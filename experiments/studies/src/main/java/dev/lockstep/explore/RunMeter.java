@@ -76,7 +76,7 @@ final class RunMeter {
 
     /** Returns the observers that the run needs, followed by another if there is one. */
     List<Observer> observers(@Nullable Observer other) {
-        return other == null ? List.of(states) : List.of(states, other);
+        return other == null ? List.of(states, steps) : List.of(states, steps, other);
     }
 
     /** Starts measuring a run that has the {@link #observers} and has not begun. */

@@ -30,6 +30,10 @@ public final class RoundsGenerator {
                 && !UpgradeGenerator.hasUpgrade(base);
     }
 
+    public boolean hasThreads() {
+        return clusters.catalogs().of(clusters.idle()).hasThreads();
+    }
+
     public Set<OperationKind> operations(Scenario cluster) {
         return clusters.operations(cluster);
     }

@@ -28,15 +28,16 @@ public final class SlowThreadGenerator {
     private SlowThreadGenerator() {}
 
     /** Returns one fault for each replica of a cluster whose nodes have threads, all with the same delay. */
-    public static List<Fault> onAllReplicas(
+    static List<Fault> onAllReplicas(
             KeyedDraw draw, Cluster cluster, FaultTiming times, Duration at, @Nullable Duration lasts) {
         return IsolationGenerator.nodes(0, cluster.replicas()).stream()
                 .map(node -> on(node, draw, times, at, lasts))
                 .toList();
     }
 
-    static Fault on(NodeTarget node, KeyedDraw draw, FaultTiming times, Duration at, @Nullable Duration lasts) {
-        Duration max = times.scale().shortest().dividedBy(DELAYS_PER_TIMEOUT);
+    /** Returns a fault for one node. The same draw gives every node the same delay. */
+    public static Fault on(NodeTarget node, KeyedDraw draw, FaultTiming times, Duration at, @Nullable Duration lasts) {
+        Duration max = times.scale().longest().dividedBy(DELAYS_PER_TIMEOUT);
         Duration roundTrips = times.delayScale().longest().multipliedBy(2 * MIN_ROUND_TRIPS);
         Duration min = Comparators.min(max, Comparators.max(roundTrips, max.dividedBy(RANGE)));
         Duration delay = new TimeoutScale(min, max).sample(draw, "thread delay", 1, 1);

@@ -127,7 +127,8 @@ public final class GuidedStrategy implements Strategy {
                 Map<String, Integer> sites = faultsAtSites;
                 yield Draft.of(() -> {
                     Scenario idle = rounds.scenario(seed);
-                    return new PlannedRun(idle, seed, new Rounds.Plan(rounds.operations(idle), sites));
+                    return new PlannedRun(
+                            idle, seed, new Rounds.Plan(rounds.operations(idle), rounds.hasThreads(), sites));
                 });
             }
             case MUTATED -> {

@@ -5,11 +5,13 @@ import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import dev.lockstep.scenario.Scenario;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * context. A context consists of the type of a step, the type of the replica's previous step, and the replica's
  * situation. Contexts measure coverage without instrumentation, and rare ones mark the protocol's transient states.
  */
-public final class StepRecorder implements TriggerListener {
+public final class StepRecorder implements Observer, TriggerListener {
 
     // the bits of a situation
     private static final int UNSYNCED = 1;
@@ -87,6 +89,14 @@ public final class StepRecorder implements TriggerListener {
         Sample(long context) {
             this.context = context;
         }
+
+        void offer(int atNode, int withPeer, long atNanos) {
+            if (Draws.below(Mix.mix(atNanos, count), ++count) == 0) {
+                node = atNode;
+                peer = withPeer;
+                timeNanos = atNanos;
+            }
+        }
     }
 
     private final class Replica {
@@ -136,7 +146,7 @@ public final class StepRecorder implements TriggerListener {
 
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
-        if (timeNanos >= untilNanos || node < 0 || node >= replicas.length || background.get(node)) {
+        if (!isRecorded(node, timeNanos)) {
             activeNode = -1;
             return;
         }
@@ -146,15 +156,27 @@ public final class StepRecorder implements TriggerListener {
         counter.count++;
         Replica replica = replicas[node];
         int situation = replica.situationBefore(point, subject, peer, timeNanos);
-        Sample sample = logSamples != null && subject instanceof LogLine line
-                ? logSamples.computeIfAbsent(Mix.mix(kindOf(line), situation), this::newSample)
-                : sample(replica.previous, counter, situation);
+        sample(replica.previous, counter, situation).offer(node, peer, timeNanos);
         replica.previous = counter;
-        if (Draws.below(Mix.mix(timeNanos, sample.count), ++sample.count) == 0) {
-            sample.node = node;
-            sample.peer = peer;
-            sample.timeNanos = timeNanos;
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(LogLine.class);
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (logSamples != null && event instanceof LogLine line && isRecorded(node, timeNanos)) {
+            int situation = replicas[node].situationBefore(TriggerPoint.EMIT, line, NO_PEER, timeNanos);
+            logSamples
+                    .computeIfAbsent(Mix.mix(ContentHash.hash(line.kind()), situation), this::newSample)
+                    .offer(node, NO_PEER, timeNanos);
         }
+    }
+
+    private boolean isRecorded(int node, long timeNanos) {
+        return timeNanos < untilNanos && node >= 0 && node < replicas.length && !background.get(node);
     }
 
     /** Records that the current step has satisfied a "sometimes" assertion. */
@@ -194,16 +216,6 @@ public final class StepRecorder implements TriggerListener {
         Sample sample = new Sample(context);
         samples.add(sample);
         return sample;
-    }
-
-    /** Returns a hash of the logger and of the text before the first digit, where the variable part usually begins. */
-    private static long kindOf(LogLine line) {
-        long hash = line.logger().hashCode();
-        String text = line.text();
-        for (int i = 0; i < text.length() && !Character.isDigit(text.charAt(i)); i++) {
-            hash = 31 * hash + text.charAt(i);
-        }
-        return hash;
     }
 
     /** Returns the steps recorded so far. */

@@ -1,12 +1,15 @@
 package dev.lockstep.explore.rounds;
 
+import dev.lockstep.explore.generate.FaultTiming;
 import dev.lockstep.explore.generate.PowerFailures;
+import dev.lockstep.explore.generate.SlowThreadGenerator;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +30,7 @@ final class Nemesis {
     private static final List<Double> SHARES_OF_ROUNDS = List.of(0.0, 0.3, 0.6);
     private static final int NOBODY = -1;
 
-    private final RecordedRun run;
+    private final LiveRun run;
     private final Subject subject;
     private final ReactiveLoad load;
     private final SiteTracker sites;
@@ -40,7 +43,7 @@ final class Nemesis {
     /** The number of replicas that are absent while the others serve. */
     private final int spare;
 
-    Nemesis(RecordedRun run, Subject subject, ReactiveLoad load, SiteTracker sites, long seed) {
+    Nemesis(LiveRun run, Subject subject, ReactiveLoad load, SiteTracker sites, long seed) {
         this.run = run;
         this.subject = subject;
         this.load = load;
@@ -94,11 +97,15 @@ final class Nemesis {
 
     /** Slow disks and threads prolong each recovery, so that more faults interrupt one. */
     private void slowDown() {
+        FaultTiming times = FaultTiming.of(subject.scenario(), new Environment(subject.scenario()), run.now());
         for (int replica : subject.replicas()) {
             NodeTarget node = NodeTarget.node(replica);
             if (ofRun.happens("slow disks", 1.0 / 3)) {
                 double factor = Math.rint(10 * StrictMath.pow(30, ofRun.unit("disk " + replica)));
                 run.begin(at -> new NodeFault.Slow(node, at, null, 1, factor));
+            }
+            if (subject.hasThreads() && ofRun.happens("slow threads", HALF)) {
+                run.begin(at -> SlowThreadGenerator.on(node, ofRun, times, at, null));
             }
         }
     }

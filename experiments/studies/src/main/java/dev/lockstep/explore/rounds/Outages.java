@@ -29,7 +29,7 @@ final class Outages {
     /** A smaller difference between clocks does not change the order of timeouts. */
     private static final double USEFUL_DRIFT = 0.01;
 
-    private final RecordedRun run;
+    private final LiveRun run;
     private final Subject subject;
     private final ReactiveLoad load;
     private final AllowedFaults allowed;
@@ -40,7 +40,7 @@ final class Outages {
     /** The replica with which a client is cut off. */
     private int confiner = -1;
 
-    Outages(RecordedRun run, Subject subject, ReactiveLoad load) {
+    Outages(LiveRun run, Subject subject, ReactiveLoad load) {
         this.run = run;
         this.subject = subject;
         this.load = load;

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * A light load that reacts to the cluster. A write follows each election, and another client reads each acknowledged key. A client
@@ -26,9 +27,10 @@ final class ReactiveLoad {
     /** The number of keys that one comparison reads from each server. */
     private static final int COMPARED_KEYS = 3;
 
-    private final RecordedRun run;
+    private final LiveRun run;
     private final Subject subject;
     private final Operations operations;
+    private final IntSupplier currentLeader;
     private final long seed;
 
     /** The keys that are written once, until the servers have been compared on them. */
@@ -39,10 +41,11 @@ final class ReactiveLoad {
     private int leader = -1;
     private Duration nextWrite = Duration.ZERO;
 
-    ReactiveLoad(RecordedRun run, Subject subject, Operations operations, long seed) {
+    ReactiveLoad(LiveRun run, Subject subject, Operations operations, long seed) {
         this.run = run;
         this.subject = subject;
         this.operations = operations;
+        this.currentLeader = run.leaderOf(subject.group());
         this.seed = seed;
     }
 
@@ -73,7 +76,7 @@ final class ReactiveLoad {
         Duration end = run.now().plus(limit);
         while (!isDone.getAsBoolean() && run.now().compareTo(end) < 0) {
             if (hasNewLeader()) {
-                leader = subject.leader();
+                leader = currentLeader.getAsInt();
                 write(URGENT, false);
             }
             probe();
@@ -87,7 +90,7 @@ final class ReactiveLoad {
     }
 
     private boolean hasNewLeader() {
-        int now = subject.leader();
+        int now = currentLeader.getAsInt();
         return now >= 0 && now != leader;
     }
 

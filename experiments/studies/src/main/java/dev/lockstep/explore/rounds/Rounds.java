@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rounds {
     private final long seed;
     private final SteppedRun stepped;
-    private final RecordedRun run;
+    private final LiveRun run;
     private final Subject subject;
     private final Operations operations = new Operations();
     private final SiteTracker sites;
@@ -37,9 +37,10 @@ public final class Rounds {
      * What a run with rounds depends on, besides its scenario and seed.
      *
      * @param operations the operations that the clients support, which must include a put or an append
+     * @param hasThreads whether the nodes have simulated threads
      * @param faultsAtSites the number of earlier runs with a fault at each known I/O site
      */
-    public record Plan(Set<OperationKind> operations, Map<String, Integer> faultsAtSites) {}
+    public record Plan(Set<OperationKind> operations, boolean hasThreads, Map<String, Integer> faultsAtSites) {}
 
     /** Returns whether the fault model of a scenario allows a way to take a replica out. */
     public static boolean canFail(Scenario scenario) {
@@ -53,14 +54,15 @@ public final class Rounds {
      * @param isCancelled polled during the run, which throws a {@code CancellationException} once it is true
      */
     public Rounds(Scenario idle, long seed, Plan plan, List<Observer> observers, BooleanSupplier isCancelled) {
-        List<Observer> all = new ArrayList<>(observers);
-        all.add(operations);
         KeyedDraw draw = new KeyedDraw(seed, "explore", "rounds", 0);
         this.seed = seed;
-        this.stepped = new SteppedRun(idle, seed, all);
-        this.run = new RecordedRun(stepped, idle, isCancelled);
-        this.subject = Subject.of(idle, stepped.run().roles(), plan.operations, draw);
+        this.subject = Subject.of(idle, plan, draw);
         this.sites = new SiteTracker(subject.replicas(), plan.faultsAtSites, draw);
+        List<Observer> all = new ArrayList<>(observers);
+        all.addAll(List.of(operations, sites));
+        this.stepped = new SteppedRun(idle, seed, all);
+        this.run = new LiveRun(stepped, idle, isCancelled);
+
         this.load = new ReactiveLoad(run, subject, operations, seed);
         stepped.run().listen(sites);
     }

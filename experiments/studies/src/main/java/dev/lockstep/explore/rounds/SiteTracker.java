@@ -1,9 +1,11 @@
 package dev.lockstep.explore.rounds;
 
 import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.KeyedDraw;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,7 +19,7 @@ import java.util.Set;
  * Chooses the I/O site at which the next fault strikes. A site is a replica's first write, sync or send to a peer after a kind of
  * log line or event. Sites that have had more than their share of faults are passed over.
  */
-final class SiteTracker implements TriggerListener {
+final class SiteTracker implements Observer, TriggerListener {
     static final int NONE = -1;
 
     /** A site is passed over if it has had more than this multiple of the mean number of faults. */
@@ -25,8 +27,6 @@ final class SiteTracker implements TriggerListener {
 
     /** Bounds the memory if log lines have variable parts that are not recognized. */
     private static final int MAX_SITES = 1_000;
-
-    private static final int NAME_LENGTH = 60;
 
     private final List<Integer> replicas;
     private final Map<String, Integer> faultsAt;
@@ -43,6 +43,15 @@ final class SiteTracker implements TriggerListener {
     private static final class Position {
         private Object event = "the start";
         private final Set<TriggerPoint> followers = EnumSet.noneOf(TriggerPoint.class);
+
+        void moveTo(Object lineOrType) {
+            event = lineOrType;
+            followers.clear();
+        }
+
+        String name() {
+            return event instanceof LogLine line ? line.kind() : event.toString();
+        }
     }
 
     /** Starts from the number of faults that earlier runs have had at each site. */
@@ -75,6 +84,19 @@ final class SiteTracker implements TriggerListener {
     }
 
     @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(LogLine.class);
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        Position position = positions.get(node);
+        if (position != null) {
+            position.moveTo(event);
+        }
+    }
+
+    @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
         if (point == TriggerPoint.RECEIVE || point == TriggerPoint.TIMEOUT) {
             return;
@@ -84,12 +106,11 @@ final class SiteTracker implements TriggerListener {
             return;
         }
         if (point == TriggerPoint.EMIT) {
-            position.event = subject instanceof LogLine ? subject : type;
-            position.followers.clear();
+            position.moveTo(type);
         } else if ((point != TriggerPoint.SEND || replicas.contains(peer))
                 && position.followers.add(point)
                 && probability > 0) {
-            pass(point.name().toLowerCase(Locale.ROOT) + " after " + nameOf(position.event), node);
+            pass(point.name().toLowerCase(Locale.ROOT) + " after " + position.name(), node);
         }
     }
 
@@ -107,20 +128,6 @@ final class SiteTracker implements TriggerListener {
             hit = node;
             disarm();
         }
-    }
-
-    private static String nameOf(Object event) {
-        if (!(event instanceof LogLine line)) {
-            return event.toString();
-        }
-        String text = line.text();
-        int start = text.startsWith("node-") ? text.indexOf(": ") + 1 : 0;
-        int end = start;
-        while (end < text.length() && end - start < NAME_LENGTH && !Character.isDigit(text.charAt(end))) {
-            end++;
-        }
-        return line.logger().substring(line.logger().lastIndexOf('.') + 1) + ": "
-                + text.substring(start, end).strip();
     }
 
     /** Returns the known sites, of which those with a fault in this run count as reached. */

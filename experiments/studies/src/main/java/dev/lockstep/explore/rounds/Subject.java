@@ -4,7 +4,6 @@ import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
-import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
@@ -23,15 +22,16 @@ record Subject(
         Scenario scenario,
         GroupIds ids,
         int group,
-        Roles roles,
         List<Integer> replicas,
         List<Integer> clients,
         OperationKind write,
         boolean servesReads,
+        boolean hasThreads,
         Duration timeout) {
 
-    /** Chooses a group of a scenario, whose clients support these operations. */
-    static Subject of(Scenario scenario, Roles roles, Set<OperationKind> supported, KeyedDraw draw) {
+    /** Chooses a group of a scenario. */
+    static Subject of(Scenario scenario, Rounds.Plan plan, KeyedDraw draw) {
+        Set<OperationKind> supported = plan.operations();
         GroupIds ids = GroupIds.of(scenario.groups(), scenario.cluster());
         int group = (int) draw.below("group", ids.groups());
         List<Integer> nodes = IntStream.range(0, ids.one().size())
@@ -41,18 +41,13 @@ record Subject(
                 scenario,
                 ids,
                 group,
-                roles,
                 nodes.subList(0, ids.one().replicas()),
                 nodes.subList(ids.one().replicas(), nodes.size()),
                 // the value of a key shows all its appends, but only its last put
                 supported.contains(OperationKind.APPEND) ? OperationKind.APPEND : OperationKind.PUT,
                 supported.contains(OperationKind.GET),
+                plan.hasThreads(),
                 TimeoutScale.of(scenario.deployment()).longest());
-    }
-
-    /** Returns the node id of the leader, or a negative number if there is none. */
-    int leader() {
-        return GroupIds.leaderOf(roles, group);
     }
 
     Duration timeouts(double count) {

@@ -3,11 +3,13 @@ package dev.lockstep.explore.rounds;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.GroupedRoles;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.engine.SteppedRun;
@@ -21,13 +23,14 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A run in progress that records its faults and operations. Each of them has an instant of its own, so a scenario that lists them
  * repeats the run event for event.
  */
-final class RecordedRun {
+final class LiveRun {
     private static final int EVENTS_PER_POLL = 1_024;
 
     private final SteppedRun run;
@@ -39,11 +42,18 @@ final class RecordedRun {
     private long polls;
 
     /** Records a run whose scenario has neither faults nor load. */
-    RecordedRun(SteppedRun run, Scenario idle, BooleanSupplier isCancelled) {
+    LiveRun(SteppedRun run, Scenario idle, BooleanSupplier isCancelled) {
         this.run = run;
         this.idle = idle;
         this.allowed = new AllowedFaults(idle);
         this.isCancelled = isCancelled;
+    }
+
+    /** Returns a source of the node id of a group's leader, which is negative while there is none. */
+    IntSupplier leaderOf(int group) {
+        Roles roles = run.run().roles();
+        String role = roles.leaderRole();
+        return () -> role == null ? -1 : GroupedRoles.nodeIn(roles, role, group);
     }
 
     Duration now() {
