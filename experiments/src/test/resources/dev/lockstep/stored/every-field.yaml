@@ -27,6 +27,9 @@ memory:
 lock:
   protocol: raft
   checks: {mutualExclusion: {}}
+known-failures:
+  protocol: raft
+  checks: {known: [{name: BUG-1, message: two leaders, check: election-safety}]}
 application-checks:
   protocol: raft
   checks:

@@ -231,15 +231,18 @@ public final class FailedCode {
     }
 
     /** Identifies an exit by its status, its callers and the exception that led to it. Programs often share each of them. */
-    private static String siteOf(ProcessExit exit) {
+    /** Returns the class and throw site of an exception's root cause, or an empty string for null. */
+@Internal
+public static String identify(@Nullable Throwable failure) {
+if (failure == null) { return ""; }
+Throwable root = rootCause(failure);
+return root.getClass().getName() + " " + throwSite(root);
+}
+
+private static String siteOf(ProcessExit exit) {
         String site = Objects.requireNonNullElse(exit.identity(), String.valueOf(exit.getMessage())) + " at "
                 + ThrowSite.ofExit(framesUnderTest(exit));
-        Throwable handled = exit.handled();
-        if (handled == null) {
-            return site;
-        }
-        Throwable root = rootCause(handled);
-        return site + " after " + root.getClass().getName() + " " + throwSite(root);
+        return exit.handled() == null ? site : site + " after " + identify(exit.handled());
     }
 
     private static Throwable rootCause(Throwable failure) {

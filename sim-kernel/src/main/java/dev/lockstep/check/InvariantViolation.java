@@ -88,7 +88,8 @@ public final class InvariantViolation extends RuntimeException {
     }
 
     /** Sets both parts of the failure's identity, for code that threw. */
-    InvariantViolation ruleAt(String rule, String site) {
+    @Internal
+    public InvariantViolation ruleAt(String rule, String site) {
         return with(draft -> {
             draft.rule = rule;
             draft.site = site;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param rule the violated rule of the check, or the class of the exception that the code under test threw; empty if
  *     not stated
  * @param site the code location that created the violation or exception, comparable only within one build; empty if the
- *     check named its rule
+ *     check named its rule, unless that concerns a logged exception
  * @param nodes the replicas and clients involved, by their ids in the run
  * @param operations the ids of the client operations involved
  * @param indexes log indexes or sequence numbers

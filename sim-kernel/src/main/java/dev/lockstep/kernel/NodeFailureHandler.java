@@ -1,5 +1,7 @@
 package dev.lockstep.kernel;
 
+import java.util.function.Predicate;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.NodeLifecycle;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeFailureHandler {
 
     private final @Nullable NodeFailures policy;
+private final Predicate<InvariantViolation> isTolerated;
     private final long restartAfterNanos;
     private final Agenda agenda;
     private final Observers observers;
@@ -20,16 +23,18 @@ final class NodeFailureHandler {
      * Creates a handler.
      *
      * @param policy the meaning of a failure; null to propagate the exception unchanged
+     * @param isTolerated selects the failures that are crashes under either policy
      * @param restartAfterNanos how long a failed node stays down; {@link Long#MAX_VALUE} for the rest of the run
      */
     NodeFailureHandler(
-            @Nullable NodeFailures policy,
+            @Nullable NodeFailures policy, Predicate<InvariantViolation> isTolerated,
             long restartAfterNanos,
             Agenda agenda,
             Observers observers,
             IntFunction<String> names) {
         this.names = names;
         this.policy = policy;
+this.isTolerated = isTolerated;
         this.restartAfterNanos = restartAfterNanos;
         this.agenda = agenda;
         this.observers = observers;
@@ -48,7 +53,8 @@ final class NodeFailureHandler {
         }
         var violation = FailedCode.ofNode(node, names.apply(node), activity, failure);
         if (!ProcessExit.isIntended(failure) && (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure))) {
-            throw observers.firstFailure().recordAndThrow(observers.at(violation, nowNanos, node));
+            InvariantViolation located = observers.at(violation, nowNanos, node);
+if (!isTolerated.test(located)) { throw observers.firstFailure().recordAndThrow(located); }
         }
         observers.publish(nowNanos, node, new NodeLifecycle.Failed(violation.detail()));
     }

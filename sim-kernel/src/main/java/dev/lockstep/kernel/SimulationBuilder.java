@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.NodeFailures;
@@ -34,6 +35,7 @@ public final class SimulationBuilder {
     NodeFailures nodeFailures;
 
     long restartAfterNanos = Long.MAX_VALUE;
+    Predicate<InvariantViolation> toleratedFailures = failure -> false;
     IntFunction<String> nodeNames = node -> "node " + node;
     boolean shuffleTies;
     int runtimeRevision = RuntimeRevision.LATEST;
@@ -108,9 +110,11 @@ public final class SimulationBuilder {
      * @throws IllegalArgumentException if the delay is not positive
      */
     public SimulationBuilder restartFailedAfter(Duration delay) {
-        restartAfterNanos = requirePositive("restartFailedAfter", delay);
-        return this;
-    }
+        restartAfterNanos = requirePositive("restartFailedAfter", delay); return this; }
+
+/** Selects the failures of nodes that count as crashes, although the policy is {@link NodeFailures#VIOLATION}. */
+@Internal
+public SimulationBuilder toleratedFailures(Predicate<InvariantViolation> isTolerated) { toleratedFailures = isTolerated; return this; }
 
     /**
      * Ends the run after this many events. The default is unlimited.

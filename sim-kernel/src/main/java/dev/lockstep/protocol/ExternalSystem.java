@@ -24,6 +24,9 @@ public interface ExternalSystem<O extends Record> {
     /** The name of the check of the final phase. */
     String FINAL_READS = "final-reads";
 
+    /** The name of the check that no node logs a forbidden line. */
+    String FORBIDDEN_LOG_LINES = "forbidden-log-lines";
+
     /** Its rule for a value that the writes do not explain. */
     String WRITE_LOST = "write-lost";
 

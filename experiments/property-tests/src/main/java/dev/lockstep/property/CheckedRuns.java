@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.scenario.CheckSummary;
@@ -23,7 +24,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
         undecided(title(), summary, this::isEnabled).ifPresent(failure -> {
             throw failure;
         });
-        if (passed().isEmpty()) {
+        if (passed().isEmpty() && summary.checks().stream().noneMatch(check -> isAboutKnownFailure(check) && check.runs().undecided() > 0)) {
             throw failure(title() + "nothing was checked", summary);
         }
     }
@@ -36,7 +37,8 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                         Locale.ROOT, "%s in %,d", check.name(), check.runs().passed()))
                 .collect(Collectors.joining(", ", title() + "no check failed; passed: ", "")));
         summary.checks().stream()
-                .filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
+                .filter(check -> !check.name().startsWith(KnownFailure.PREFIX))
+.filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
                         && check.runs().passed() < check.runs().total())
                 .forEach(check -> lines.add(String.format(
                         Locale.ROOT,
@@ -45,8 +47,12 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                         check.runs().total() - check.runs().passed(),
                         check.runs().total(),
                         check.reason())));
-        return lines;
-    }
+        lines.addAll(CheckText.knownFailures(summary));
+return lines; }
+
+private static boolean isAboutKnownFailure(Total check) {
+return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
+}
 
     private List<Total> passed() {
         return summary.checks().stream()
@@ -57,7 +63,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
     /** Returns the failure of a test in which one of the required checks passed in no run. */
     static Optional<AssertionError> undecided(String title, CheckSummary summary, Predicate<Total> isRequired) {
         List<String> names = summary.checks().stream()
-                .filter(check -> check.runs().passed() == 0 && isRequired.test(check))
+                .filter(check -> check.runs().passed() == 0 && isRequired.test(check) && !isAboutKnownFailure(check))
                 .map(Total::name)
                 .toList();
         return names.isEmpty()

@@ -129,7 +129,7 @@ public final class Exploration {
         Seeds seeds = Seeds.range(firstSeed, Math.addExact(firstSeed, runs - 1));
         HuntPlan plan = new HuntPlan(
                 scenario, system.pins(assignments), StrategyName.GUIDED, seeds, null, HuntPlan.USUAL_DEPTH, 0, workers);
-        Hunt hunt = new UntilFailure(plan).hunter.run();
+        Hunt hunt = Hunter.of(plan, Trail.NONE, new UntilFailure()).run();
         if (!hunt.findings().isEmpty()) {
             throw failure(hunt.findings().get(0), isExpensive, workers);
         }
@@ -196,18 +196,15 @@ public final class Exploration {
     /** Stops an exploration, with its runs in flight, at the first failure in seed order. */
     private static final class UntilFailure implements HuntListener {
 
-        private final Hunter hunter;
-
-        UntilFailure(HuntPlan plan) {
-            hunter = Hunter.of(plan, Trail.NONE, this);
-        }
+        
 
         @Override
         public void ran(Hunt soFar) {}
 
         @Override
-        public void found(Finding finding) {
-            hunter.stop();
-        }
+        public void found(Finding finding) {}
+
+@Override
+public boolean stopsAtFailure() { return true; }
     }
 }

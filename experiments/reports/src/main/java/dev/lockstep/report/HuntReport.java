@@ -1,5 +1,9 @@
 package dev.lockstep.report;
 
+import java.util.Set;
+import java.util.function.LongFunction;
+import dev.lockstep.scenario.KnownFailure;
+import org.apache.commons.math3.distribution.BetaDistribution;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
@@ -28,6 +32,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     private static final int DETAIL_WIDTH = 60;
     private static final int MAX_DETAIL_LENGTH = 170;
+private static final double CONFIDENCE = 0.95;
 
     /**
      * A distinct failure.
@@ -75,7 +80,17 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             @Nullable Path picture,
             @Nullable Story story) {}
 
-    public HuntReport {
+    /**
+ * What follows from the failures.
+ *
+ * @param continuations the command that continues each unfinished shrinking, by capsule
+ * @param groups the failures that belong together
+ * @param explore returns the command that explores anew with a number of runs; null if it is unknown
+ */
+@Internal
+public record Sequel(Map<Path, String> continuations, FailureGroups groups, @Nullable LongFunction<String> explore) {}
+
+public HuntReport {
         prey = List.copyOf(prey);
     }
 
@@ -85,16 +100,13 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      * @param replay maps the path of a capsule to its replay command
      */
     public void print(PrintStream out, Function<Path, String> replay) {
-        print(out, replay, Map.of());
+        print(out, replay, new Sequel(Map.of(), groupedByShape(), null));
     }
 
     /**
-     * Like {@link #print(PrintStream, Function)}, and marks the failures whose shrinking did not finish.
-     *
-     * @param continuations maps the capsule of each such failure to the command that continues shrinking it
-     */
+     * Like {@link #print(PrintStream, Function)}, with what only the command knows. */
     @Internal
-    public void print(PrintStream out, Function<Path, String> replay, Map<Path, String> continuations) {
+    public void print(PrintStream out, Function<Path, String> replay, Sequel sequel) {
         if (!prey.isEmpty()) {
             TextTable table = new TextTable()
                     .text("check")
@@ -111,7 +123,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                         shortened(one.violation().summary()));
             }
             out.println(table);
-            prey.forEach(one -> print(one, out, replay, continuations.get(one.file())));
+            prey.forEach(one -> print(one, out, replay, sequel));
+sequel.groups.lines().forEach(out::println);
         }
         CheckText.lines(hunt.checks()).forEach(out::println);
         if (prey.isEmpty()) {
@@ -120,10 +133,11 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             CoverageText.warnings(hunt.coverage()).forEach(out::println);
         }
         out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
-        out.println(summary());
+        out.println(summary(sequel.groups));
     }
 
-    private static void print(Prey one, PrintStream out, Function<Path, String> replay, @Nullable String continuation) {
+    private void print(Prey one, PrintStream out, Function<Path, String> replay, Sequel sequel) {
+String continuation = sequel.continuations.get(one.file());
         out.println("seed " + one.seed() + ": " + one.violation().invariant()
                 + (one.capsule().seed() == one.seed()
                         ? ""
@@ -144,8 +158,22 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             out.println("continue " + continuation);
         }
         out.println("replay   " + replay.apply(one.file()));
-        out.println();
-    }
+if (hunt.scope() == null) {
+long runs = cleanRunsNeeded(one.times(), hunt.runs());
+out.println(String.format(Locale.ROOT, "verify   it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it", one.times(), hunt.runs(), runs)
++ (sequel.explore == null ? "" : ": " + sequel.explore.apply(runs)));
+}
+out.println(KnownFailure.advice(one.violation()));
+out.println();
+}
+
+/** Returns the number of runs that show a failure with {@link #CONFIDENCE}, if its rate is at the Clopper-Pearson lower bound. */
+static long cleanRunsNeeded(long failed, long runs) {
+double rate = new BetaDistribution(null, (double) failed, (double) Math.max(0, runs - failed) + 1).inverseCumulativeProbability(1 - CONFIDENCE);
+return (long) Math.ceil(Math.log(1 - CONFIDENCE) / Math.log1p(-rate));
+}
+
+private FailureGroups groupedByShape() { return FailureGroups.of(prey, one -> Set.of()); }
 
     /** Truncates a violation's detail. The capsule has the full text. */
     private static String shortened(String detail) {
@@ -154,19 +182,22 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     /** Summarizes the exploration in one line. */
     public String summary() {
-        return summary(prey.size());
+        return summary(groupedByShape());
     }
 
     /** Summarizes an exploration whose failures have not been shrunk yet. */
     @Internal
     public static String summaryOf(Hunt hunt) {
-        return new HuntReport(hunt, List.of()).summary(hunt.findings().size());
+        int failures = hunt.findings().size();
+return new HuntReport(hunt, List.of()).extent() + ", " + failures + (failures == 1 ? " failure" : " failures") + " to shrink";
     }
 
-    private String summary(int failures) {
-        Scope scope = hunt.scope();
-        return (scope == null ? ofRuns() : ofScope(scope)) + ", " + outcome(failures);
-    }
+    private String summary(FailureGroups groups) {
+int ways = groups.groups().size();
+return extent() + ", " + outcome(ways) + (ways < prey.size() ? ", with " + prey.size() + " capsules" : "");
+}
+
+private String extent() { Scope scope = hunt.scope(); return scope == null ? ofRuns() : ofScope(scope); }
 
     private String ofScope(Scope scope) {
         return String.format(
@@ -202,12 +233,12 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     /** Returns the report as the fields of a JSON object. */
     public Map<String, Object> toJson(Function<Path, String> replay) {
-        return toJson(replay, Map.of());
+        return toJson(replay, new Sequel(Map.of(), groupedByShape(), null));
     }
 
-    /** Like {@link #toJson(Function)}, with the commands that continue unfinished shrinking, by capsule. */
+    /** Like {@link #toJson(Function)}, with what only the command knows. */
     @Internal
-    public Map<String, Object> toJson(Function<Path, String> replay, Map<Path, String> continuations) {
+    public Map<String, Object> toJson(Function<Path, String> replay, Sequel sequel) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("runs", hunt.runs());
         json.put("events", hunt.events());
@@ -226,8 +257,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         json.put(
                 "failures",
                 prey.stream()
-                        .map(one -> toJson(one, replay, continuations.get(one.file())))
-                        .toList());
+                        .map(one -> toJson(one, replay, sequel.continuations.get(one.file()))).toList());
+json.put("groups", sequel.groups.groups().stream().map(group -> group.stream().map(one -> one.file().toString()).toList()).toList());
         return json;
     }
 

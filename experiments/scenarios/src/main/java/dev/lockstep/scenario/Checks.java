@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param custom the user's own invariants, or null
  * @param mutualExclusion the check that a lock of the application has at most one holder, or null
  * @param delivery the check that the application loses no message, or null
+ * @param known the failures that are only counted, or null
  * @param unset internal: the fields that are {@code auto}
  */
 public record Checks(
@@ -61,7 +62,7 @@ public record Checks(
         @Nullable Boolean leaks,
         @Nullable List<CustomInvariant> custom,
         @Nullable MutualExclusion mutualExclusion,
-        @Nullable Delivery delivery,
+        @Nullable Delivery delivery, @Nullable List<KnownFailure> known,
         @Internal UnsetFields unset) {
 
     private static final String WATCHDOG = "watchdog";
@@ -90,8 +91,7 @@ public record Checks(
                 null,
                 null,
                 null,
-                null,
-                UnsetFields.NONE);
+                null, null, UnsetFields.NONE);
     }
 
     /** Creates checks without {@link #synchronousHop} and {@link #liveness}, and with the default policies. */
@@ -126,6 +126,10 @@ public record Checks(
         nodeFailures = nodeFailures == NodeFailures.VIOLATION ? null : nodeFailures;
         leaks = Boolean.TRUE.equals(leaks) ? true : null;
         custom = custom == null || custom.isEmpty() ? null : List.copyOf(custom);
+known = known == null || known.isEmpty() ? null : List.copyOf(known);
+if (known != null && known.stream().map(KnownFailure::name).distinct().count() < known.size()) {
+throw new IllegalArgumentException("known=" + known.stream().map(KnownFailure::name).toList() + " must not repeat a name");
+}
         if (watchdog != null) {
             Quantities.requirePositive("watchdog", watchdog);
         }
@@ -151,7 +155,7 @@ public record Checks(
     public static Checks defaults() {
         UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
         return new Checks(
-                true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, unset);
+                true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, null, unset);
     }
 
     /** Returns a configuration with every check disabled. */
@@ -281,13 +285,21 @@ public record Checks(
         return custom != null || mutualExclusion != null || delivery != null;
     }
 
-    /** Returns a copy that takes those three fields from other checks. */
+    /** Returns a copy that takes those three fields and {@link #known} from other checks. */
     @Internal
     public Checks withApplicationChecksOf(Checks other) {
         return RecordCopy.with(this, "custom", other.custom)
                 .withMutualExclusion(other.mutualExclusion)
-                .withDelivery(other.delivery);
-    }
+                .withDelivery(other.delivery).withKnownOf(other); }
+
+private Checks withKnownOf(Checks other) { return RecordCopy.with(this, "known", other.known); }
+
+/** Returns a copy in which this failure is only counted. */
+public Checks withKnown(KnownFailure failure) {
+List<KnownFailure> all = new ArrayList<>(known == null ? List.of() : known);
+all.add(failure);
+return RecordCopy.with(this, "known", all);
+}
 
     static void requireOtherEvent(String field, String event, String otherField, String other) {
         if (event.equals(other)) {
@@ -320,7 +332,6 @@ public record Checks(
                 leaks,
                 custom,
                 mutualExclusion,
-                delivery,
-                unset);
+                delivery, known, unset);
     }
 }

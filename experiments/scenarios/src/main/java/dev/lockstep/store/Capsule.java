@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param anchors the start times of faults and administrative actions relative to role changes, for replays against
  *     modified code; null, and omitted from the file, if there are none
  * @param classes hashes of the classes under test; null for a built-in protocol, and in older files
+ * @param log internal: what was logged before the failure; null unless an exploration recorded it
  */
 public record Capsule(
         String format,
@@ -51,7 +52,7 @@ public record Capsule(
         String fingerprint,
         List<CheckpointText> checkpoints,
         @Nullable List<Anchor> anchors,
-        @Internal @Nullable Map<String, String> classes)
+        @Internal @Nullable Map<String, String> classes, @Internal @Nullable LogContext log)
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-capsule", 1);
@@ -91,8 +92,7 @@ public record Capsule(
                 violation,
                 fingerprint,
                 checkpoints,
-                anchors,
-                null);
+                anchors, null, null);
     }
 
     /** Creates a capsule without anchors. */
@@ -159,7 +159,7 @@ public record Capsule(
                 run.fingerprint(),
                 run.checkpoints(),
                 Anchoring.of(run),
-                ClassHashes.of(List.of(run.scenario())));
+                ClassHashes.of(List.of(run.scenario())), null);
     }
 
     /** Returns a copy of this capsule with the given anchors. */
@@ -175,9 +175,13 @@ public record Capsule(
                 violation,
                 fingerprint,
                 checkpoints,
-                List.copyOf(anchors),
-                classes);
-    }
+                List.copyOf(anchors), classes, log); }
+
+/** Returns a copy with this log context. */
+@Internal
+public Capsule withLog(@Nullable LogContext other) {
+return new Capsule(format, formatVersion, lockstepVersion, scenario, seed, faults, administration, violation, fingerprint, checkpoints, anchors, classes, other);
+}
 
     /**
      * Reads a capsule from a file.

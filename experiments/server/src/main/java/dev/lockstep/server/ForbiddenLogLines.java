@@ -1,5 +1,6 @@
 package dev.lockstep.server;
 
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** No node logs a line that matches one of the patterns. Each pair of pattern and logger is a rule of its own. */
+/** No node logs a line that matches one of the patterns. Each pair of pattern and logger is a rule of its own, and a logged exception is its site. */
 final class ForbiddenLogLines implements Invariant {
     /** The patterns of each node, by id. */
     private final List<List<LogPattern>> patterns;
@@ -31,7 +32,7 @@ final class ForbiddenLogLines implements Invariant {
 
     @Override
     public String name() {
-        return "forbidden-log-lines";
+        return ExternalSystem.FORBIDDEN_LOG_LINES;
     }
 
     @Override
@@ -49,7 +50,7 @@ final class ForbiddenLogLines implements Invariant {
         for (LogPattern pattern : patterns.get(node)) {
             if (pattern.matches(line)) {
                 throw violation(cluster.nameOf(node, "node") + " logged: " + line.text())
-                        .rule("matches " + pattern + " in " + line.logger())
+                        .ruleAt("matches " + pattern + " in " + line.logger(), line.thrown())
                         .nodes(node);
             }
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.report.HuntReport;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -59,7 +60,8 @@ public final class ExplorationMerge {
         }
         FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers());
         session.onInterrupt(artifacts::stop);
-        return ExploreCommand.print(plan, artifacts.report(shards.trail(), true), artifacts.continuations(), session);
+        HuntReport report = artifacts.report(shards.trail(), true);
+return ExploreCommand.print(plan, report, artifacts.sequel(report, null), session);
     }
 
     private static boolean hasSweep(Path folder) {

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.report.HuntReport.Sequel;
+import java.util.function.LongFunction;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.check.FailedCode;
@@ -48,6 +50,7 @@ final class ExplorationSession implements HuntListener {
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
+private final boolean stopsAtFailure;
     private volatile boolean isStopped;
 
     ExplorationSession(
@@ -55,7 +58,8 @@ final class ExplorationSession implements HuntListener {
             ExplorationStore store,
             @Nullable RunPlace place,
             CommandSession session,
-            ProgressDisplay progress) {
+            ProgressDisplay progress, boolean stopsAtFailure) {
+this.stopsAtFailure = stopsAtFailure;
         this.plan = plan;
         this.store = store;
         this.messages = session.messages();
@@ -88,10 +92,11 @@ final class ExplorationSession implements HuntListener {
         return artifacts.report(explorer.trail(), isComplete);
     }
 
-    /** Returns the command that continues each unfinished shrinking, by capsule file. */
-    Map<Path, String> continuations() {
-        return artifacts.continuations();
-    }
+    /** Groups the failures of the report, and adds the commands that follow from them. */
+Sequel sequel(HuntReport report, LongFunction<String> explore) { return artifacts.sequel(report, explore); }
+
+@Override
+public boolean stopsAtFailure() { return stopsAtFailure; }
 
     /**
      * Executes one pilot run to warn about message types that are never sent and triggers that never fire. The

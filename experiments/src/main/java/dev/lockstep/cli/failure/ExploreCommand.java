@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -125,7 +126,10 @@ public final class ExploreCommand extends Subcommand {
                     + " Default: capsules only, in the working directory.")
     private @Nullable Path out;
 
-    @Mixin
+    @Option(names = "--fail-fast", description = "Stop at the first new failure that checks.known does not list.")
+private boolean failFast;
+
+@Mixin
     private final DistributionOptions distribution = new DistributionOptions();
 
     public ExploreCommand(Terminal terminal) {
@@ -145,10 +149,10 @@ public final class ExploreCommand extends Subcommand {
         try (RunPlace place = distribution.open();
                 ProgressDisplay progress =
                         plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
-            ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress);
+            ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress, failFast);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            int exitCode = print(plan, report, exploration.continuations(), session);
+            int exitCode = print(plan, report, exploration.sequel(report, runs -> repetition(plan, runs)), session);
             if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
                 throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
                         + " ended before the first run did, so nothing was checked");
@@ -158,16 +162,16 @@ public final class ExploreCommand extends Subcommand {
     }
 
     /** Prints the result of an exploration, and returns the exit code. */
-    static int print(HuntPlan plan, HuntReport report, Map<Path, String> continuations, CommandSession session) {
+    static int print(HuntPlan plan, HuntReport report, Sequel sequel, CommandSession session) {
         session.print(
                 () -> {
-                    Map<String, Object> json = report.toJson(CommandLines::replay, continuations);
+                    Map<String, Object> json = report.toJson(CommandLines::replay, sequel);
                     plan.exclusions().ifPresent(excluded -> json.put("excluded", excluded));
                     return json;
                 },
                 text -> {
                     plan.exclusions().ifPresent(excluded -> text.println("excluded     " + excluded));
-                    report.print(text, CommandLines::replay, continuations);
+                    report.print(text, CommandLines::replay, sequel);
                 });
         if (session.isInterrupted()) {
             session.reportUnfinished();
@@ -176,7 +180,15 @@ public final class ExploreCommand extends Subcommand {
         return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
     }
 
-    private HuntPlan plan() {
+    /** Returns the command that starts this exploration anew, with a number of runs. */
+private String repetition(HuntPlan plan, long runs) {
+List<String> options = new ArrayList<>(List.of("--seeds", "1.." + runs, "--fail-fast"));
+if (plan.strategy() != StrategyName.GUIDED) { options.addAll(List.of("--strategy", plan.strategy().name().toLowerCase(Locale.ROOT))); }
+assignments.forEach(assignment -> options.addAll(List.of("--set", assignment)));
+return CommandLines.explore(scenario, options);
+}
+
+private HuntPlan plan() {
         Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
         if (jobs < 1 || jobs > MAX_JOBS) {

@@ -1,5 +1,15 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.report.HuntReport.Sequel;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import dev.lockstep.report.FailureGroups;
+import dev.lockstep.shrink.FailureShape;
+import dev.lockstep.explore.Consequences;
+import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.explore.Variants;
+import dev.lockstep.explore.Hunt;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
@@ -60,25 +70,36 @@ final class FailureArtifacts {
         store.save(trail, isComplete);
         List<Prey> failures = new ArrayList<>();
         for (Finding finding : trail.hunt().findings()) {
-            failures.add(shrunk(finding));
+            failures.add(shrunk(finding, trail.hunt()));
             store.save(trail, isComplete);
         }
         return new HuntReport(trail.hunt(), failures);
     }
 
-    /** Returns the command that continues each unfinished shrinking, by capsule file. */
-    Map<Path, String> continuations() {
-        return continuations;
-    }
+    /** Groups the failures of a report, and adds the commands that follow from them. */
+Sequel sequel(HuntReport report, @Nullable LongFunction<String> explore) {
+return new Sequel(continuations, FailureGroups.of(report.prey(), this::consequences), explore);
+}
+
+/** A run that is not fully shrunk may show unrelated failures too, so it is not continued. */
+private Set<FailureShape> consequences(Prey failure) {
+if (isStopped || continuations.containsKey(failure.file())) { return Set.of(); }
+try {
+return OrderedExecutor.callUnless(() -> isStopped, () -> Consequences.of(failure.capsule(), ProgressListener.cancellingWhen(() -> isStopped)));
+} catch (InvalidInputException | RunFailedException | CancellationException e) {
+messages.println("seed " + failure.seed() + " was not continued after its failure: " + e.getMessage());
+return Set.of();
+}
+}
 
     /** Shrinks a failure and replaces its capsule with the minimal counterexample. */
-    private Prey shrunk(Finding finding) {
+    private Prey shrunk(Finding finding, Hunt hunt) {
         Capsule capsule = finding.capsule();
         Integer known = store.steps(finding);
         if (known != null) {
             return failures(finding, capsule, known);
         }
-        Shrunk shrunk = shrink(capsule);
+        Shrunk shrunk = shrink(Variants.distinguished(capsule, hunt));
         store.write(finding, shrunk.capsule());
         if (shrunk.isCutShort()) {
             Path file = store.file(finding);
@@ -94,8 +115,7 @@ final class FailureArtifacts {
             return Shrunk.unchanged(capsule, true);
         }
         try {
-            return shrinker.shrink(
-                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), ShrinkListener.NONE);
+            return shrinker.shrink(capsule, ShrinkListener.NONE);
         } catch (CancellationException stopped) {
             return Shrunk.unchanged(capsule, true);
         } catch (NotReproducedException e) {

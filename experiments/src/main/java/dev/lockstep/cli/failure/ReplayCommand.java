@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
@@ -93,6 +94,7 @@ public final class ReplayCommand extends Subcommand {
             lasting = LastingReplay.of(capsule, progress);
         }
         Replay replay = lasting.replay();
+CheckText.knownFailures(CheckSummary.of(replay.result().checks())).forEach(out::println);
         if (replay.reproduced()) {
             out.println(
                     capsule.showsAssertion()

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.scenario.KnownFailure;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
@@ -457,7 +458,10 @@ final class TerminalSession implements ExperimentSession {
 
     private void printTrailer(PrintStream out) {
         thresholds.print(out);
-        artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
+if (artifacts.capsules().size() == 1 && shown != null) {
+shown.violations().forEach(violation -> out.println(KnownFailure.advice(violation)));
+}
+artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
         out.flush();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.coverage;
 
+import dev.lockstep.data.Default;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults the fault kinds, each reached if it had an effect
  * @param notes the reasons why branches were not measured
  * @param combinations the progress of the enumeration; null if there was none
+ * @param logKinds the number of lines of each kind that the replicas logged
  */
 public record CoverageSummary(
         long runs,
@@ -35,13 +37,16 @@ public record CoverageSummary(
         Map<String, String> numbers,
         Items faults,
         List<String> notes,
-        @Nullable CombinationCoverage combinations) {
+        @Nullable CombinationCoverage combinations, @Default("{}") Map<String, Long> logKinds) {
 
     /** The summary of an empty set of runs. */
     public static final CoverageSummary EMPTY =
-            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null);
+            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, Map.of());
 
     private static final String VARIED = "(varied)";
+
+/** Lines that quote arbitrary words would otherwise add kinds without bound. */
+private static final int MAX_LOG_KINDS = 5_000;
 
     /**
      * Branch coverage.
@@ -123,7 +128,7 @@ public record CoverageSummary(
                 List.copyOf(new TreeSet<>(concat(notes, later.notes))),
                 combinations == null
                         ? later.combinations
-                        : later.combinations == null ? combinations : combinations.plus(later.combinations));
+                        : later.combinations == null ? combinations : combinations.plus(later.combinations), plusLogKinds(later.logKinds));
     }
 
     /** Returns the progress of the enumeration, unless it is known to be that of other code. */
@@ -132,8 +137,15 @@ public record CoverageSummary(
     }
 
     public CoverageSummary withCombinations(@Nullable CombinationCoverage other) {
-        return new CoverageSummary(runs, branches, assertions, messages, options, numbers, faults, notes, other);
-    }
+        return new CoverageSummary(runs, branches, assertions, messages, options, numbers, faults, notes, other, logKinds); }
+
+private Map<String, Long> plusLogKinds(Map<String, Long> later) {
+SortedMap<String, Long> sum = new TreeMap<>(logKinds);
+new TreeMap<>(later).forEach((kind, count) -> {
+if (sum.size() < MAX_LOG_KINDS || sum.containsKey(kind)) { sum.merge(kind, count, Long::sum); }
+});
+return sum;
+}
 
     /**
      * Returns the options, other than booleans and enums, that had the same value in all runs, as {@code path=value}.

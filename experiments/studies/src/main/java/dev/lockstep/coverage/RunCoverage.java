@@ -76,7 +76,7 @@ public final class RunCoverage {
     }
 
     /** Returns the summary of the finished run. */
-    public CoverageSummary summary(List<String> notes) {
+    public CoverageSummary summary(List<String> notes, Map<String, Long> logKinds) {
         run.observedSimulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
         List<String> faults = effectiveFaults().stream().map(FaultType::key).toList();
         return new CoverageSummary(
@@ -87,8 +87,7 @@ public final class RunCoverage {
                 Items.of(choices, chosen),
                 numbers,
                 Items.of(allowedKinds(), faults),
-                notes,
-                null);
+                notes, null, logKinds);
     }
 
     private List<String> allowedKinds() {

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.shrink.LogKinds;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -190,7 +191,8 @@ final class CoverageRunner {
             @Nullable EarlyEnd end,
             StopWatch watch) {
         Coverage states = new Coverage(runnable.cluster());
-        Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
+        LogKinds log = new LogKinds(runnable.cluster());
+Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states, log) : List.of(states, log, end));
         ProgressListener progress = ProgressListener.both(
                 run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
         StepRecorder steps = new StepRecorder(run.scenario());
@@ -216,8 +218,8 @@ final class CoverageRunner {
                 features,
                 steps.steps(),
                 coverage.effectiveFaults(),
-                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
-        return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes), run.fingerprint());
+                checked.violation().map(violation -> log.capsule(run, violation)).orElse(null));
+        return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes, log.counts()), run.fingerprint());
     }
 
     private static Scenario copy(Scenario scenario, ClassLoader loader) {

@@ -117,6 +117,6 @@ final class Explorer implements Hunter {
 
     private boolean isOver() {
         return isStopped
-                || (plan.budget() != null && results.hasElapsed(plan.budget().toNanos()));
+                || results.isOver(plan.budget());
     }
 }

@@ -3,7 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.store.Capsule;
 
 /**
- * A distinct failure, which stands for all failures of the same shape.
+ * A distinct failure, which stands for all failures of the same shape that no rare log line distinguishes from it.
  *
  * @param capsule replays the first occurrence
  * @param runs the number of runs up to the first occurrence
@@ -12,8 +12,8 @@ import dev.lockstep.store.Capsule;
  */
 public record Finding(Capsule capsule, long runs, double cpuSeconds, long times) {
 
-    /** Returns this finding with one more occurrence. */
-    Finding withOccurrence() {
-        return new Finding(capsule, runs, cpuSeconds, times + 1);
+    /** Returns this finding with more occurrences. */
+    Finding withOccurrences(long more) {
+        return new Finding(capsule, runs, cpuSeconds, times + more);
     }
 }

@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResultAccumulator {
 
     private final HuntListener listener;
-    private final List<Finding> findings;
-
-    /** The index in {@link #findings} of each failure shape. */
-    private final Map<FailureShape, Integer> positions = new LinkedHashMap<>();
+    private final Variants variants = new Variants();
 
     private final Set<Long> states;
     private final double secondsBefore;
@@ -41,6 +38,7 @@ public final class ResultAccumulator {
 
     private CheckSummary checks;
     private CoverageSummary coverage;
+private volatile boolean isDone;
 
     /** Resumes from earlier progress. */
     public ResultAccumulator(Trail before, HuntListener listener) {
@@ -53,25 +51,7 @@ public final class ResultAccumulator {
         events = hunt.events();
         cpuSecondsBefore = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
-        findings = new ArrayList<>(hunt.findings());
-        for (int i = 0; i < findings.size(); i++) {
-            positions.putIfAbsent(currentShape(findings.get(i).capsule()), i);
-        }
-    }
-
-    /**
-     * Returns the shape of a stored failure in this build. A failure without a named rule is run again, because throw
-     * sites move between builds and older capsules do not record them.
-     */
-    public static FailureShape currentShape(Capsule capsule) {
-        Violation stored = capsule.violation();
-        if (stored.facts().hasNamedRule()) {
-            return FailureShape.of(stored);
-        }
-        return FailureShape.of(Runner.prepare(capsule.resolvedScenario(), capsule.seed())
-                .findViolation(ProgressListener.NONE)
-                .filter(found -> found.invariant().equals(stored.invariant()))
-                .orElse(stored));
+        hunt.findings().forEach(variants::restore);
     }
 
     long runs() {
@@ -102,14 +82,8 @@ public final class ResultAccumulator {
         states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
-            Integer known = positions.putIfAbsent(FailureShape.of(failure.violation()), findings.size());
-            if (known == null) {
-                Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
-                findings.add(finding);
-                listener.found(finding);
-            } else {
-                findings.set(known, findings.get(known).withOccurrence());
-            }
+            Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
+if (variants.add(finding, failure, coverage)) { isDone = listener.stopsAtFailure(); listener.found(finding); }
         }
     }
 
@@ -131,10 +105,8 @@ public final class ResultAccumulator {
                 .toNanos();
     }
 
-    /** Returns whether the given time has elapsed since the exploration was started or resumed. */
-    public boolean hasElapsed(long nanos) {
-        return elapsedNanos() >= nanos;
-    }
+    /** Returns whether a failure has ended the exploration, or its budget, if any, has elapsed since it was started or resumed. */
+public boolean isOver(@Nullable Duration budget) { return isDone || (budget != null && elapsedNanos() >= budget.toNanos()); }
 
     long elapsedNanos() {
         return System.nanoTime() - startNanos;
@@ -154,7 +126,7 @@ public final class ResultAccumulator {
                 wallSeconds,
                 cpuSeconds(),
                 isInterrupted,
-                List.copyOf(findings),
+                variants.findings(),
                 scope,
                 checks,
                 coverage);

@@ -1,5 +1,7 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.store.LogContext;
+import org.jspecify.annotations.Nullable;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import dev.lockstep.execution.OrderedExecutor;
@@ -78,10 +80,20 @@ public final class Shrinker {
      * @throws CancellationException if shrinking is stopped before a long original run has reproduced the failure
      */
     public Shrunk shrink(Scenario resolved, long seed, Violation violation, ShrinkListener listener) {
+return shrink(resolved, seed, violation, null, listener);
+}
+
+/** Shrinks the failure of a capsule, and preserves the log lines that distinguish it from other variants. */
+@Internal
+public Shrunk shrink(Capsule capsule, ShrinkListener listener) {
+return shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), capsule.log(), listener);
+}
+
+private Shrunk shrink(Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener listener) {
         // The original description would not apply to the shrunk scenario.
         Scenario scenario = resolved.toBuilder().description("").build();
         long firstNanos = System.nanoTime();
-        Capsule original = original(scenario, seed, violation, firstNanos);
+        Capsule original = original(scenario, seed, violation, firstNanos).withLog(log);
         long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
         Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
         Descent descent = new Descent(scenario, original, simplifier, listener);

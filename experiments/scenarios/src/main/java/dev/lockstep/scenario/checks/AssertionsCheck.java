@@ -14,6 +14,9 @@ import java.util.TreeSet;
 /** No "always" assertion of an application is false. Each assertion is a rule of its own. */
 final class AssertionsCheck implements Invariant {
 
+static final String NAME = "assertions";
+
+
     private final Cluster cluster;
     private final Set<String> reached = new TreeSet<>();
 
@@ -23,7 +26,7 @@ final class AssertionsCheck implements Invariant {
 
     @Override
     public String name() {
-        return "assertions";
+        return NAME;
     }
 
     @Override

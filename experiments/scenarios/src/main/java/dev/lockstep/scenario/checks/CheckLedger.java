@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.FailedCode;
@@ -87,7 +88,21 @@ public record CheckLedger(
         return new CheckLedger(merged(all), observing, failure, undecided);
     }
 
-    /** Returns a copy in which those of the named checks that did not run have this reason. */
+    /** Returns a copy with more entries. They take precedence over entries of the same name and status. */
+CheckLedger with(List<CheckResult> more) {
+List<CheckResult> all = new ArrayList<>(more);
+all.addAll(checks);
+return new CheckLedger(merged(all), observing, violation, undecided);
+}
+
+/** Returns the ledger of a run that had to end at a known failure. No check has passed or failed. */
+static CheckLedger abandoned(List<Invariant> invariants, CheckActivity activity) {
+List<CheckResult> checks = invariants.stream()
+.map(invariant -> entry(invariant, activity, CheckStatus.UNDECIDED, KnownFailure.PREFIX + "ended the run")).toList();
+return new CheckLedger(merged(checks), List.of(), null, List.of());
+}
+
+/** Returns a copy in which those of the named checks that did not run have this reason. */
     CheckLedger notRunBecause(String reason, List<String> names) {
         List<CheckResult> all = checks.stream()
                 .map(check -> check.status() == CheckStatus.NOT_RUN && names.contains(check.name())
@@ -102,7 +117,7 @@ public record CheckLedger(
         return Optional.ofNullable(violation).map(CheckLedger::toViolation);
     }
 
-    private static Violation toViolation(InvariantViolation thrown) {
+    static Violation toViolation(InvariantViolation thrown) {
         return new Violation(
                 thrown.invariant(), thrown.detail(), thrown.event(), thrown.timeNanos(), thrown.node(), thrown.facts());
     }

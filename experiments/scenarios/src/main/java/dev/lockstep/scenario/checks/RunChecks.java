@@ -69,6 +69,11 @@ public final class RunChecks {
     private final List<String> safety = new ArrayList<>();
     private final List<Undecided> undecidable = new ArrayList<>();
     private final AssertionsCheck assertions;
+private final KnownFailures known;
+
+/** Whether the checks that are now being added require progress. */
+private boolean addsLiveness;
+
     private @Nullable SynchronyMonitor monitor;
     private @Nullable ProgressCheck progress;
     private @Nullable Simulation simulation;
@@ -86,7 +91,8 @@ public final class RunChecks {
     public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
         this.settings = run.scenario().checks();
-        this.deployment = run.scenario().deployment();
+        this.known = new KnownFailures(settings.known());
+this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
         this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
@@ -96,11 +102,9 @@ public final class RunChecks {
         }
         addOfApplication(!hasProcesses || deployment.ordersEvents());
         active.forEach(check -> safety.add(check.name()));
-        addProgress();
-        addLiveness();
-        addCoreLiveness();
-        addAccuracy(false);
-        addAccuracy(true);
+        addsLiveness = true;
+addProgress(); addLiveness(); addCoreLiveness(); addAccuracy(false); addAccuracy(true);
+addsLiveness = false;
     }
 
     /**
@@ -215,6 +219,9 @@ public final class RunChecks {
      * @param followsMetrics whether a check receives each event after the metrics, on their thread, with no other event in between
      */
     public void shareOperations(ClientMeasure metrics, Predicate<Observer> followsMetrics) {
+if (!known.isEmpty()) {
+return; // the host delivers events to wrappers of the checks
+}
         run.streamedCheck().filter(followsMetrics).ifPresent(check -> check.shareOperations(metrics));
         if (progress != null && followsMetrics.test(progress.invariant())) {
             List<Watchdog> watchdogs = progress.watchdogs();
@@ -224,7 +231,10 @@ public final class RunChecks {
         }
     }
 
-    /** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */
+    /** Returns whether a node's failure is a known one, after which the node crashes and the run continues. */
+public boolean toleratesCrash(InvariantViolation failure) { return known.toleratesCrash(failure); }
+
+/** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */
     public void undecided(Undecided undecided) {
         undecidable.add(undecided);
     }
@@ -262,7 +272,7 @@ public final class RunChecks {
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-            ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided));
+            ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided)).with(known.results());
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
         }
@@ -284,7 +294,8 @@ public final class RunChecks {
                 && violation.getCause() instanceof InvalidInputException malformed) {
             throw malformed;
         }
-        return withoutClientAdvice(CheckLedger.cutShort(listed(), activity, violation));
+        CheckLedger ledger = known.excuses(violation, false, violation.timeNanos()) ? CheckLedger.abandoned(listed(), activity) : CheckLedger.cutShort(listed(), activity, violation);
+return withoutClientAdvice(ledger).with(known.results());
     }
 
     /** An application needs no clients, so advice on how to enable the checks of their operations would mislead. */
@@ -298,7 +309,7 @@ public final class RunChecks {
     private List<Invariant> listed() {
         return all.stream()
                 .filter(check ->
-                        !check.equals(assertions) || assertions.examined().count() > 0)
+                        !check.name().equals(AssertionsCheck.NAME) || assertions.examined().count() > 0)
                 .toList();
     }
 
@@ -478,24 +489,22 @@ public final class RunChecks {
     }
 
     /**
-     * Adds an enabled check.
+     * Adds an enabled check, and returns it as the host sees it.
      *
      * @param obstacle why this run cannot decide it, or null
      */
-    private void add(Invariant check, @Nullable String obstacle) {
-        if (obstacle == null) {
-            all.add(check);
-            active.add(check);
+    private Invariant add(Invariant unguarded, @Nullable String obstacle) {
+Invariant check = known.guard(unguarded, addsLiveness);
+if (obstacle == null) { all.add(check); active.add(check);
         } else {
             skip(check.name(), obstacle);
-            undecidable.add(new Undecided(check.name(), "the whole run", 0, obstacle));
-        }
+            undecidable.add(new Undecided(check.name(), "the whole run", 0, obstacle)); }
+return check;
     }
 
     /** Adds an enabled check that is deferrable if the protocol's code, which it calls, is. */
     private void addOfProtocol(Invariant check, @Nullable String obstacle) {
-        ofProtocol.add(check);
-        add(check, obstacle);
+        ofProtocol.add(add(check, obstacle));
     }
 
     /** Like {@link #addOfProtocol}, for a check that reads the queues of shared machines if there are any. */

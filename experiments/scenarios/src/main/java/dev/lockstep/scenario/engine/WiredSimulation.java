@@ -63,7 +63,7 @@ record WiredSimulation(
         ClientMeasure metrics = components.measurements().clientMeasure();
         checks.shareOperations(metrics, check -> delivery.deliversTogether(metrics, check));
         SimulationBuilder builder =
-                builder(components, partitions, isPartitioned).deferrable(delivery::isDeferred);
+                builder(components, partitions, isPartitioned).deferrable(delivery::isDeferred).toleratedFailures(checks::toleratesCrash);
         components.observers(builder::observer, builder::observerUnderTest);
         observers.forEach(builder::observer);
         checks.monitor().ifPresent(builder::observer);

@@ -26,7 +26,7 @@ class ProcessFieldsTest {
             overrides overrides.nodes overrides.from overrides.options overrides.live
             checks checks.invariants checks.watchdog checks.recovery checks.linearizability checks.synchronousHop
             checks.undecided checks.nodeFailures checks.restartFailedAfter checks.liveness checks.leaks checks.unset
-            checks.custom checks.mutualExclusion checks.delivery
+            checks.custom checks.mutualExclusion checks.delivery checks.known
             """;
 
     /** The note on {@link Processes#SIMULATION_ONLY} covers these by the fields that they override. */

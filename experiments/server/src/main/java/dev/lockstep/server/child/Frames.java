@@ -67,7 +67,7 @@ public final class Frames {
 
     static Frame of(ProtocolEvent event) {
         if (event instanceof LogLine line) {
-            return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text());
+            return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text(), line.thrown());
         } else if (event instanceof ApplicationEvent named) {
             return Frame.of(Kind.EVENT, "emitted", named.name(), counted(named.fields()));
         } else if (event instanceof AssertionHeld held) {
@@ -130,7 +130,7 @@ public final class Frames {
     public static ProtocolEvent event(Frame frame) {
         return switch (frame.text(0)) {
             case "log" ->
-                new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
+                new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4), frame.text(5));
             case "emitted" -> applicationEvent(frame, 1);
             case "held" -> new AssertionHeld(frame.text(1));
             case "violated" -> new AssertionFailed(applicationEvent(frame, 2), frame.text(1));

@@ -1,5 +1,6 @@
 package dev.lockstep.server.guest;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.GuestServices;
 import java.lang.reflect.InvocationHandler;
@@ -60,12 +61,13 @@ final class Log4jAppender implements InvocationHandler {
         String logger = (String) call(event, "getLoggerName");
         // JMX is not simulated, so Log4j's own beans report errors that a real process would not have
         if (level >= INFO && !logger.startsWith("org.apache.log4j.jmx.")) {
-            Object thrown = call(event, "getThrowableInformation");
+            Object information = call(event, "getThrowableInformation");
+Throwable thrown = information == null ? null : (Throwable) call(information, "getThrowable");
             services.emit(new LogLine(
                     level >= ERROR ? LogLine.Level.ERROR : level >= WARN ? LogLine.Level.WARN : LogLine.Level.INFO,
                     logger,
                     Thread.currentThread().getName(),
-                    call(event, "getRenderedMessage") + (thrown == null ? "" : ": " + call(thrown, "getThrowable"))));
+                    call(event, "getRenderedMessage") + (thrown == null ? "" : ": " + thrown), FailedCode.identify(thrown)));
         }
         return null;
     }

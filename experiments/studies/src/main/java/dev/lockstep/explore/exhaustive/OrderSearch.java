@@ -127,7 +127,7 @@ public final class OrderSearch implements Hunter {
 
     private boolean isOver() {
         return isStopped
-                || (plan.budget() != null && results.hasElapsed(plan.budget().toNanos()));
+                || results.isOver(plan.budget());
     }
 
     private void plan(DeliveryOrder order) {

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.store;
 
+import dev.lockstep.explore.Variants;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -93,7 +94,8 @@ public final class ShardedExploration {
         this.plan = plan(parts.get(0));
         this.schedule = plan.schedule(
                 parts.stream().map(part -> Math.toIntExact(part.file.runs())).toList());
-        this.trail = sum(findings());
+        CoverageSummary coverage = parts.stream().map(part -> part.trail.hunt().coverage()).reduce(CoverageSummary.EMPTY, CoverageSummary::plus);
+this.trail = sum(findings(coverage), coverage);
     }
 
     /**
@@ -174,8 +176,8 @@ public final class ShardedExploration {
                 Runtime.getRuntime().availableProcessors());
     }
 
-    /** Returns the earliest failure of each shape, with its occurrences summed over all shards. */
-    private List<Finding> findings() {
+    /** Returns the earliest failure of each variant, with its occurrences summed over all shards. */
+    private List<Finding> findings(CoverageSummary coverage) {
         List<Finding> all = new ArrayList<>();
         for (Part part : parts) {
             for (Finding finding : part.trail.hunt().findings()) {
@@ -188,15 +190,9 @@ public final class ShardedExploration {
             }
         }
         all.sort(Comparator.comparingLong(Finding::runs));
-        Map<FailureShape, Finding> byShape = new LinkedHashMap<>();
-        for (Finding finding : all) {
-            byShape.merge(
-                    ResultAccumulator.currentShape(finding.capsule()),
-                    finding,
-                    (first, later) -> new Finding(
-                            first.capsule(), first.runs(), first.cpuSeconds(), first.times() + later.times()));
-        }
-        return List.copyOf(byShape.values());
+        Variants variants = new Variants();
+all.forEach(finding -> variants.merge(finding, coverage));
+return variants.findings();
     }
 
     /** Converts the number of a run within a shard to its number in the whole exploration. Both start at 1. */
@@ -204,7 +200,7 @@ public final class ShardedExploration {
         return schedule.mergedAmongFirst(part.shard.unshardedIndex(Math.toIntExact(runs - 1)) + 1);
     }
 
-    private Trail sum(List<Finding> findings) {
+    private Trail sum(List<Finding> findings, CoverageSummary coverage) {
         List<Hunt> hunts = parts.stream().map(part -> part.trail.hunt()).toList();
         Set<Long> states = new HashSet<>();
         parts.forEach(part -> states.addAll(part.trail.states()));
@@ -218,7 +214,7 @@ public final class ShardedExploration {
                 findings,
                 null,
                 hunts.stream().map(Hunt::checks).reduce(CheckSummary.EMPTY, CheckSummary::merge),
-                hunts.stream().map(Hunt::coverage).reduce(CoverageSummary.EMPTY, CoverageSummary::plus));
+                coverage);
         return new Trail(whole, states, schedule.mergedRuns());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
@@ -80,7 +81,7 @@ public final class Logging {
     static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
         String line = text(level, message, thrown);
         Incarnation.current()
-                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
+                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line, FailedCode.identify(thrown)));
         if (thrown != null) {
             List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown));
         }

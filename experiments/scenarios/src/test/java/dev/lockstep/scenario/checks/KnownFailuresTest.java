@@ -1,0 +1,69 @@
+package dev.lockstep.scenario.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.results.CheckText;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KnownFailuresTest {
+
+@ParameterizedTest
+@ValueSource(strings = {"SWALLOWED", "REPLICA", "CLIENT", "EXIT", "DEADLOCK", "CHECK"})
+void theSuggestedEntryCountsAFailureAndLeavesTheRunUndecided(String bug) {
+String advice = KnownFailure.advice(run(bug, "").violations().get(0));
+
+RunResult result = run(bug, advice.substring(advice.indexOf('{')));
+
+assertThat(result.violations()).isEmpty();
+assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
+assertThat(knownLines(result)).contains("known failure NAME  occurred (times: ");
+}
+
+@Test
+void anotherFailureStillFailsAndTheEntryGetsANote() {
+RunResult result = run("REPLICA", "{name: A, message: exits with status}, {name: B, check: progress, message: no answer}");
+
+assertThat(result.violations()).hasSize(1);
+assertThat(knownLines(result)).contains("A  did not occur: if it is fixed", "B  did not occur");
+}
+
+@Test
+void anEntryThatDoesNotOccurLeavesARunPassed() {
+assertThat(CheckStatus.of(run("NONE", "{name: A, message: no answer}").checks())).isEqualTo(CheckStatus.PASSED);
+}
+
+@Test
+void aStallAfterAKnownCrashIsUndecided() {
+assertThat(run("EXIT", "{name: A, message: exits with status 3}").checks())
+.anyMatch(check -> check.reason().startsWith("known failure crashed a node"));
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"", ".*", ".", "\\w+", "lost|", "("})
+void aMessageThatMatchesAnythingOrIsMalformedIsRejected(String message) {
+assertThatIllegalArgumentException().isThrownBy(() -> new KnownFailure("A", message, null)).withMessageStartingWith("message=");
+}
+
+private static String knownLines(RunResult result) {
+return String.join("\n", CheckText.knownFailures(CheckSummary.of(result.checks())));
+}
+
+private static RunResult run(String bug, String known) {
+return Runner.run(Scenario.fromYaml("""
+        name: known
+        protocol: faulty
+        duration: 10s
+        options: {bug: %s}
+        checks: {watchdog: 2s, known: [%s]}
+        """.formatted(bug, known)), 1);
+}
+}
