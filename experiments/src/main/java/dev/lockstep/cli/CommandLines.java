@@ -35,13 +35,13 @@ public final class CommandLines {
         return withProtocols(words);
     }
 
-/** Returns the command that explores a scenario. */
-@Internal
-public static String explore(String scenario, List<String> options) {
-List<String> words = new ArrayList<>(List.of("explore", CommandForm.operand(scenario)));
-words.addAll(options);
-return withProtocols(words);
-}
+    /** Returns the command that explores a scenario. */
+    @Internal
+    public static String explore(String scenario, List<String> options) {
+        List<String> words = new ArrayList<>(List.of("explore", CommandForm.operand(scenario)));
+        words.addAll(options);
+        return withProtocols(words);
+    }
 
     /** Returns the command that replays a capsule whose protocol is only on the test class path. */
     public static String replayWithTests(Path capsule) {

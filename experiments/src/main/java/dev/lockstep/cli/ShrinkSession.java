@@ -90,8 +90,7 @@ public final class ShrinkSession {
 
     private Shrunk shrunk(Shrinker shrinker, Capsule capsule) {
         try (ProgressDisplay progress = ProgressDisplay.ofShrinking(session)) {
-            return shrinker.shrink(capsule,
-                    (runs, steps) -> progress.reached(runs, limits.mostRuns(), steps));
+            return shrinker.shrink(capsule, (runs, steps) -> progress.reached(runs, limits.mostRuns(), steps));
         }
     }
 

@@ -231,18 +231,17 @@ public final class FailedCode {
     }
 
     /** Identifies an exit by its status, its callers and the exception that led to it. Programs often share each of them. */
-    /** Returns the class and throw site of an exception's root cause, or an empty string for null. */
-@Internal
-public static String identify(@Nullable Throwable failure) {
-if (failure == null) { return ""; }
-Throwable root = rootCause(failure);
-return root.getClass().getName() + " " + throwSite(root);
-}
+    /** Returns the class and throw site of an exception's root cause. */
+    static String identify(Throwable failure) {
+        Throwable root = rootCause(failure);
+        return root.getClass().getName() + " " + throwSite(root);
+    }
 
-private static String siteOf(ProcessExit exit) {
+    private static String siteOf(ProcessExit exit) {
         String site = Objects.requireNonNullElse(exit.identity(), String.valueOf(exit.getMessage())) + " at "
                 + ThrowSite.ofExit(framesUnderTest(exit));
-        return exit.handled() == null ? site : site + " after " + identify(exit.handled());
+        Throwable handled = exit.handled();
+        return handled == null ? site : site + " after " + identify(handled);
     }
 
     private static Throwable rootCause(Throwable failure) {

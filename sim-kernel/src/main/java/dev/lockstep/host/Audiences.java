@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -66,6 +67,7 @@ public final class Audiences {
         long events = 0;
         for (Audience audience : all) {
             if ((wantsOnlyLifecycle || !NodeLifecycle.class.isAssignableFrom(audience.kind))
+                    && audience.kind != LoggedException.class
                     && (audience.kind != LogLine.class || observer.interests().contains(LogLine.class))
                     && Arrays.asList(audience.all).contains(observer)) {
                 events += audience.events;

@@ -1,19 +1,19 @@
 package dev.lockstep.kernel;
 
-import java.util.function.Predicate;
-import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProcessExit;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the {@link NodeFailures} policy when a node's code throws: either the run ends or the node crashes. */
 final class NodeFailureHandler {
 
     private final @Nullable NodeFailures policy;
-private final Predicate<InvariantViolation> isTolerated;
+    private final Predicate<InvariantViolation> isTolerated;
     private final long restartAfterNanos;
     private final Agenda agenda;
     private final Observers observers;
@@ -27,14 +27,15 @@ private final Predicate<InvariantViolation> isTolerated;
      * @param restartAfterNanos how long a failed node stays down; {@link Long#MAX_VALUE} for the rest of the run
      */
     NodeFailureHandler(
-            @Nullable NodeFailures policy, Predicate<InvariantViolation> isTolerated,
+            @Nullable NodeFailures policy,
+            Predicate<InvariantViolation> isTolerated,
             long restartAfterNanos,
             Agenda agenda,
             Observers observers,
             IntFunction<String> names) {
         this.names = names;
         this.policy = policy;
-this.isTolerated = isTolerated;
+        this.isTolerated = isTolerated;
         this.restartAfterNanos = restartAfterNanos;
         this.agenda = agenda;
         this.observers = observers;
@@ -54,7 +55,9 @@ this.isTolerated = isTolerated;
         var violation = FailedCode.ofNode(node, names.apply(node), activity, failure);
         if (!ProcessExit.isIntended(failure) && (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure))) {
             InvariantViolation located = observers.at(violation, nowNanos, node);
-if (!isTolerated.test(located)) { throw observers.firstFailure().recordAndThrow(located); }
+            if (!isTolerated.test(located)) {
+                throw observers.firstFailure().recordAndThrow(located);
+            }
         }
         observers.publish(nowNanos, node, new NodeLifecycle.Failed(violation.detail()));
     }

@@ -63,7 +63,12 @@ final class Partition implements EventLoop, Host {
         prefetcher = new Prefetcher(agenda, slab, nodes, timers, callback, partitions);
         sender = new VirtualTimeSender(seed, network, agenda, slab);
         NodeFailureHandler failureHandler = new NodeFailureHandler(
-                builder.nodeFailures, builder.toleratedFailures, builder.restartAfterNanos, agenda, observers, builder.nodeNames);
+                builder.nodeFailures,
+                builder.toleratedFailures,
+                builder.restartAfterNanos,
+                agenda,
+                observers,
+                builder.nodeNames);
         processor =
                 new Processor(nodes, timers, slab, agenda, sender, callback, observers, fingerprint, failureHandler);
         processor.listen(builder.listener);

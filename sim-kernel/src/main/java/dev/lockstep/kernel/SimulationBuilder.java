@@ -1,7 +1,7 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.Observer;
@@ -110,11 +110,16 @@ public final class SimulationBuilder {
      * @throws IllegalArgumentException if the delay is not positive
      */
     public SimulationBuilder restartFailedAfter(Duration delay) {
-        restartAfterNanos = requirePositive("restartFailedAfter", delay); return this; }
+        restartAfterNanos = requirePositive("restartFailedAfter", delay);
+        return this;
+    }
 
-/** Selects the failures of nodes that count as crashes, although the policy is {@link NodeFailures#VIOLATION}. */
-@Internal
-public SimulationBuilder toleratedFailures(Predicate<InvariantViolation> isTolerated) { toleratedFailures = isTolerated; return this; }
+    /** Selects the failures of nodes that count as crashes, although the policy is {@link NodeFailures#VIOLATION}. */
+    @Internal
+    public SimulationBuilder toleratedFailures(Predicate<InvariantViolation> isTolerated) {
+        toleratedFailures = isTolerated;
+        return this;
+    }
 
     /**
      * Ends the run after this many events. The default is unlimited.

@@ -1,11 +1,11 @@
 package dev.lockstep.property;
 
-import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.CheckText;
@@ -24,7 +24,10 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
         undecided(title(), summary, this::isEnabled).ifPresent(failure -> {
             throw failure;
         });
-        if (passed().isEmpty() && summary.checks().stream().noneMatch(check -> isAboutKnownFailure(check) && check.runs().undecided() > 0)) {
+        if (passed().isEmpty()
+                && summary.checks().stream()
+                        .noneMatch(check ->
+                                isAboutKnownFailure(check) && check.runs().undecided() > 0)) {
             throw failure(title() + "nothing was checked", summary);
         }
     }
@@ -38,7 +41,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .collect(Collectors.joining(", ", title() + "no check failed; passed: ", "")));
         summary.checks().stream()
                 .filter(check -> !check.name().startsWith(KnownFailure.PREFIX))
-.filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
+                .filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
                         && check.runs().passed() < check.runs().total())
                 .forEach(check -> lines.add(String.format(
                         Locale.ROOT,
@@ -48,11 +51,12 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                         check.runs().total(),
                         check.reason())));
         lines.addAll(CheckText.knownFailures(summary));
-return lines; }
+        return lines;
+    }
 
-private static boolean isAboutKnownFailure(Total check) {
-return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
-}
+    private static boolean isAboutKnownFailure(Total check) {
+        return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
+    }
 
     private List<Total> passed() {
         return summary.checks().stream()

@@ -196,15 +196,15 @@ public final class Exploration {
     /** Stops an exploration, with its runs in flight, at the first failure in seed order. */
     private static final class UntilFailure implements HuntListener {
 
-        
-
         @Override
         public void ran(Hunt soFar) {}
 
         @Override
         public void found(Finding finding) {}
 
-@Override
-public boolean stopsAtFailure() { return true; }
+        @Override
+        public boolean stopsAtFailure() {
+            return true;
+        }
     }
 }

@@ -1,14 +1,11 @@
 package dev.lockstep.report;
 
-import java.util.Set;
-import java.util.function.LongFunction;
-import dev.lockstep.scenario.KnownFailure;
-import org.apache.commons.math3.distribution.BetaDistribution;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.Capsule;
@@ -19,7 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.apache.commons.math3.distribution.BetaDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     private static final int DETAIL_WIDTH = 60;
     private static final int MAX_DETAIL_LENGTH = 170;
-private static final double CONFIDENCE = 0.95;
+    private static final double CONFIDENCE = 0.95;
 
     /**
      * A distinct failure.
@@ -81,16 +81,19 @@ private static final double CONFIDENCE = 0.95;
             @Nullable Story story) {}
 
     /**
- * What follows from the failures.
- *
- * @param continuations the command that continues each unfinished shrinking, by capsule
- * @param groups the failures that belong together
- * @param explore returns the command that explores anew with a number of runs; null if it is unknown
- */
-@Internal
-public record Sequel(Map<Path, String> continuations, FailureGroups groups, @Nullable LongFunction<String> explore) {}
+     * What follows from the failures.
+     *
+     * @param continuations the command that continues each unfinished shrinking, by capsule
+     * @param groups the failures that belong together
+     * @param explore returns the command that explores anew with a number of runs; null if it is unknown
+     */
+    @Internal
+    public record Sequel(
+            Map<Path, String> continuations,
+            FailureGroups groups,
+            @Nullable LongFunction<String> explore) {}
 
-public HuntReport {
+    public HuntReport {
         prey = List.copyOf(prey);
     }
 
@@ -124,7 +127,7 @@ public HuntReport {
             }
             out.println(table);
             prey.forEach(one -> print(one, out, replay, sequel));
-sequel.groups.lines().forEach(out::println);
+            sequel.groups.lines().forEach(out::println);
         }
         CheckText.lines(hunt.checks()).forEach(out::println);
         if (prey.isEmpty()) {
@@ -137,7 +140,7 @@ sequel.groups.lines().forEach(out::println);
     }
 
     private void print(Prey one, PrintStream out, Function<Path, String> replay, Sequel sequel) {
-String continuation = sequel.continuations.get(one.file());
+        String continuation = sequel.continuations.get(one.file());
         out.println("seed " + one.seed() + ": " + one.violation().invariant()
                 + (one.capsule().seed() == one.seed()
                         ? ""
@@ -158,22 +161,30 @@ String continuation = sequel.continuations.get(one.file());
             out.println("continue " + continuation);
         }
         out.println("replay   " + replay.apply(one.file()));
-if (hunt.scope() == null) {
-long runs = cleanRunsNeeded(one.times(), hunt.runs());
-out.println(String.format(Locale.ROOT, "verify   it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it", one.times(), hunt.runs(), runs)
-+ (sequel.explore == null ? "" : ": " + sequel.explore.apply(runs)));
-}
-out.println(KnownFailure.advice(one.violation()));
-out.println();
-}
+        if (hunt.scope() == null) {
+            long runs = cleanRunsNeeded(one.times(), hunt.runs());
+            out.println(String.format(
+                            Locale.ROOT,
+                            "verify   it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it",
+                            one.times(),
+                            hunt.runs(),
+                            runs)
+                    + (sequel.explore == null ? "" : ": " + sequel.explore.apply(runs)));
+        }
+        out.println(KnownFailure.advice(one.violation()));
+        out.println();
+    }
 
-/** Returns the number of runs that show a failure with {@link #CONFIDENCE}, if its rate is at the Clopper-Pearson lower bound. */
-static long cleanRunsNeeded(long failed, long runs) {
-double rate = new BetaDistribution(null, (double) failed, (double) Math.max(0, runs - failed) + 1).inverseCumulativeProbability(1 - CONFIDENCE);
-return (long) Math.ceil(Math.log(1 - CONFIDENCE) / Math.log1p(-rate));
-}
+    /** Returns the number of runs that show a failure with {@link #CONFIDENCE}, if its rate is at the Clopper-Pearson lower bound. */
+    static long cleanRunsNeeded(long failed, long runs) {
+        double rate = new BetaDistribution(null, (double) failed, (double) Math.max(0, runs - failed) + 1)
+                .inverseCumulativeProbability(1 - CONFIDENCE);
+        return (long) Math.ceil(Math.log(1 - CONFIDENCE) / Math.log1p(-rate));
+    }
 
-private FailureGroups groupedByShape() { return FailureGroups.of(prey, one -> Set.of()); }
+    private FailureGroups groupedByShape() {
+        return FailureGroups.of(prey, one -> Set.of());
+    }
 
     /** Truncates a violation's detail. The capsule has the full text. */
     private static String shortened(String detail) {
@@ -189,15 +200,19 @@ private FailureGroups groupedByShape() { return FailureGroups.of(prey, one -> Se
     @Internal
     public static String summaryOf(Hunt hunt) {
         int failures = hunt.findings().size();
-return new HuntReport(hunt, List.of()).extent() + ", " + failures + (failures == 1 ? " failure" : " failures") + " to shrink";
+        return new HuntReport(hunt, List.of()).extent() + ", " + failures + (failures == 1 ? " failure" : " failures")
+                + " to shrink";
     }
 
     private String summary(FailureGroups groups) {
-int ways = groups.groups().size();
-return extent() + ", " + outcome(ways) + (ways < prey.size() ? ", with " + prey.size() + " capsules" : "");
-}
+        int ways = groups.groups().size();
+        return extent() + ", " + outcome(ways) + (ways < prey.size() ? ", with " + prey.size() + " capsules" : "");
+    }
 
-private String extent() { Scope scope = hunt.scope(); return scope == null ? ofRuns() : ofScope(scope); }
+    private String extent() {
+        Scope scope = hunt.scope();
+        return scope == null ? ofRuns() : ofScope(scope);
+    }
 
     private String ofScope(Scope scope) {
         return String.format(
@@ -257,8 +272,14 @@ private String extent() { Scope scope = hunt.scope(); return scope == null ? ofR
         json.put(
                 "failures",
                 prey.stream()
-                        .map(one -> toJson(one, replay, sequel.continuations.get(one.file()))).toList());
-json.put("groups", sequel.groups.groups().stream().map(group -> group.stream().map(one -> one.file().toString()).toList()).toList());
+                        .map(one -> toJson(one, replay, sequel.continuations.get(one.file())))
+                        .toList());
+        json.put(
+                "groups",
+                sequel.groups.groups().stream()
+                        .map(group ->
+                                group.stream().map(one -> one.file().toString()).toList())
+                        .toList());
         return json;
     }
 

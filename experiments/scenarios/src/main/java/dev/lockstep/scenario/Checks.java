@@ -62,7 +62,8 @@ public record Checks(
         @Nullable Boolean leaks,
         @Nullable List<CustomInvariant> custom,
         @Nullable MutualExclusion mutualExclusion,
-        @Nullable Delivery delivery, @Nullable List<KnownFailure> known,
+        @Nullable Delivery delivery,
+        @Nullable List<KnownFailure> known,
         @Internal UnsetFields unset) {
 
     private static final String WATCHDOG = "watchdog";
@@ -91,7 +92,9 @@ public record Checks(
                 null,
                 null,
                 null,
-                null, null, UnsetFields.NONE);
+                null,
+                null,
+                UnsetFields.NONE);
     }
 
     /** Creates checks without {@link #synchronousHop} and {@link #liveness}, and with the default policies. */
@@ -126,10 +129,11 @@ public record Checks(
         nodeFailures = nodeFailures == NodeFailures.VIOLATION ? null : nodeFailures;
         leaks = Boolean.TRUE.equals(leaks) ? true : null;
         custom = custom == null || custom.isEmpty() ? null : List.copyOf(custom);
-known = known == null || known.isEmpty() ? null : List.copyOf(known);
-if (known != null && known.stream().map(KnownFailure::name).distinct().count() < known.size()) {
-throw new IllegalArgumentException("known=" + known.stream().map(KnownFailure::name).toList() + " must not repeat a name");
-}
+        known = known == null || known.isEmpty() ? null : List.copyOf(known);
+        if (known != null && known.stream().map(KnownFailure::name).distinct().count() < known.size()) {
+            throw new IllegalArgumentException(
+                    "known=" + known.stream().map(KnownFailure::name).toList() + " must not repeat a name");
+        }
         if (watchdog != null) {
             Quantities.requirePositive("watchdog", watchdog);
         }
@@ -155,7 +159,21 @@ throw new IllegalArgumentException("known=" + known.stream().map(KnownFailure::n
     public static Checks defaults() {
         UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
         return new Checks(
-                true, Duration.ofMinutes(2), null, false, null, null, null, null, null, null, null, null, null, null, unset);
+                true,
+                Duration.ofMinutes(2),
+                null,
+                false,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                unset);
     }
 
     /** Returns a configuration with every check disabled. */
@@ -290,16 +308,20 @@ throw new IllegalArgumentException("known=" + known.stream().map(KnownFailure::n
     public Checks withApplicationChecksOf(Checks other) {
         return RecordCopy.with(this, "custom", other.custom)
                 .withMutualExclusion(other.mutualExclusion)
-                .withDelivery(other.delivery).withKnownOf(other); }
+                .withDelivery(other.delivery)
+                .withKnownOf(other);
+    }
 
-private Checks withKnownOf(Checks other) { return RecordCopy.with(this, "known", other.known); }
+    private Checks withKnownOf(Checks other) {
+        return RecordCopy.with(this, "known", other.known);
+    }
 
-/** Returns a copy in which this failure is only counted. */
-public Checks withKnown(KnownFailure failure) {
-List<KnownFailure> all = new ArrayList<>(known == null ? List.of() : known);
-all.add(failure);
-return RecordCopy.with(this, "known", all);
-}
+    /** Returns a copy in which this failure is only counted. */
+    public Checks withKnown(KnownFailure failure) {
+        List<KnownFailure> all = new ArrayList<>(known == null ? List.of() : known);
+        all.add(failure);
+        return RecordCopy.with(this, "known", all);
+    }
 
     static void requireOtherEvent(String field, String event, String otherField, String other) {
         if (event.equals(other)) {
@@ -332,6 +354,8 @@ return RecordCopy.with(this, "known", all);
                 leaks,
                 custom,
                 mutualExclusion,
-                delivery, known, unset);
+                delivery,
+                known,
+                unset);
     }
 }

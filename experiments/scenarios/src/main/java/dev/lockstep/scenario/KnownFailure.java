@@ -1,7 +1,7 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.node.Internal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -16,57 +16,71 @@ import org.jspecify.annotations.Nullable;
  * @param message a regular expression that is sought in the violation's message, followed by its throw site
  * @param check the name of the check that reports it; null for any
  */
-public record KnownFailure(String name, String message, @Nullable String check) {
+public record KnownFailure(
+        String name, String message, @Nullable String check) {
 
-/** Precedes the name in the list of a run's checks, where the occurrences are counted. */
-@Internal
-public static final String PREFIX = "known failure ";
+    /** Precedes the name in the list of a run's checks, where the occurrences are counted. */
+    @Internal
+    public static final String PREFIX = "known failure ";
 
-private static final int SUGGESTED_WORDS = 16;
+    private static final int SUGGESTED_WORDS = 16;
 
-/** The node and its activity, which precede what it logged or threw. */
-private static final Pattern SUBJECT = Pattern.compile("^.*?(logged:|threw|after logging:) ");
+    /** The node and its activity, which precede what it logged or threw. */
+    private static final Pattern SUBJECT = Pattern.compile("^.*?(logged:|threw|after logging:) ");
 
-private static final Pattern METHOD = Pattern.compile("(\\w+\\.[\\w$<>]+):-?\\d+");
+    private static final Pattern METHOD = Pattern.compile("(\\w+\\.[\\w$<>]+):-?\\d+");
 
-/**
- * Validates the fields.
- *
- * @throws IllegalArgumentException if the name is blank, or the message is malformed or matches unrelated texts
- */
-public KnownFailure {
-if (name.isBlank()) {
-throw new IllegalArgumentException("name=\"" + name + "\" must not be blank");
-}
-try {
-if (Stream.of("node 0: a", "Step 1: z").allMatch(Pattern.compile(message).asPredicate())) {
-throw new IllegalArgumentException("message=\"" + message + "\" must quote the failure: it would also hide unrelated ones");
-}
-} catch (PatternSyntaxException e) {
-throw new IllegalArgumentException("message=" + message + " must be a regular expression: " + e.getDescription(), e);
-}
-}
+    /**
+     * Validates the fields.
+     *
+     * @throws IllegalArgumentException if the name is blank, or the message is malformed or matches unrelated texts
+     */
+    public KnownFailure {
+        if (name.isBlank()) {
+            throw new IllegalArgumentException("name=\"" + name + "\" must not be blank");
+        }
+        try {
+            if (Stream.of("node 0: a", "Step 1: z")
+                    .allMatch(Pattern.compile(message).asPredicate())) {
+                throw new IllegalArgumentException(
+                        "message=\"" + message + "\" must quote the failure: it would also hide unrelated ones");
+            }
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException(
+                    "message=" + message + " must be a regular expression: " + e.getDescription(), e);
+        }
+    }
 
-/** Returns whether a violation is this failure. The log lines and stacks that follow its message may be unrelated, and do not count. */
-@Internal
-public boolean matches(Violation violation) {
-return (check == null || check.equals(violation.invariant()))
-&& Pattern.compile(message, Pattern.DOTALL).matcher(violation.summary() + " " + violation.facts().site()).find();
-}
+    /** Returns whether a violation is this failure. The log lines and stacks that follow its message may be unrelated, and do not count. */
+    @Internal
+    public boolean matches(Violation violation) {
+        return (check == null || check.equals(violation.invariant()))
+                && Pattern.compile(message, Pattern.DOTALL)
+                        .matcher(violation.summary() + " " + violation.facts().site())
+                        .find();
+    }
 
-/** Returns a line with the YAML of an entry that matches a violation, whatever its ids and numbers. */
-@Internal
-public static String advice(Violation violation) {
-String text = SUBJECT.matcher(violation.summary().lines().findFirst().orElse("")).replaceFirst("").replaceFirst(" at \\S+\\(.*", "");
-String message = Stream.of(text.split(" ", -1)).limit(SUGGESTED_WORDS)
-.map(word -> word.matches(".*\\d.*") ? "\\S+" : escaped(word)).collect(Collectors.joining(" "));
-Matcher method = METHOD.matcher(violation.facts().site());
-boolean hasException = violation.facts().site().contains("Exception ") || violation.invariant().equals(FailedCode.NODE);
-if (hasException && method.find()) { message += ".*" + escaped(method.group(1)); }
-return "known    to only count it, add to checks.known: {name: NAME, check: " + violation.invariant() + ", message: '" + message.replace("'", "''") + "'}";
-}
+    /** Returns a line with the YAML of an entry that matches a violation, whatever its ids and numbers. */
+    @Internal
+    public static String advice(Violation violation) {
+        String text = SUBJECT.matcher(violation.summary().lines().findFirst().orElse(""))
+                .replaceFirst("")
+                .replaceFirst(" at \\S+\\(.*", "");
+        String message = Stream.of(text.split(" ", -1))
+                .limit(SUGGESTED_WORDS)
+                .map(word -> word.matches(".*\\d.*") ? "\\S+" : escaped(word))
+                .collect(Collectors.joining(" "));
+        Matcher method = METHOD.matcher(violation.facts().site());
+        boolean hasException = violation.facts().site().contains("Exception ")
+                || violation.invariant().equals(FailedCode.NODE);
+        if (hasException && method.find()) {
+            message += ".*" + escaped(method.group(1));
+        }
+        return "known    to only count it, add to checks.known: {name: NAME, check: " + violation.invariant()
+                + ", message: '" + message.replace("'", "''") + "'}";
+    }
 
-private static String escaped(String text) {
-return text.replaceAll("[\\\\.^$|?*+()\\[\\]{}]", "\\\\$0");
-}
+    private static String escaped(String text) {
+        return text.replaceAll("[\\\\.^$|?*+()\\[\\]{}]", "\\\\$0");
+    }
 }

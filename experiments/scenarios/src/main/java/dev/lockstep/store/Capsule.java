@@ -52,7 +52,8 @@ public record Capsule(
         String fingerprint,
         List<CheckpointText> checkpoints,
         @Nullable List<Anchor> anchors,
-        @Internal @Nullable Map<String, String> classes, @Internal @Nullable LogContext log)
+        @Internal @Nullable Map<String, String> classes,
+        @Internal @Nullable LogContext log)
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-capsule", 1);
@@ -92,7 +93,9 @@ public record Capsule(
                 violation,
                 fingerprint,
                 checkpoints,
-                anchors, null, null);
+                anchors,
+                null,
+                null);
     }
 
     /** Creates a capsule without anchors. */
@@ -159,7 +162,8 @@ public record Capsule(
                 run.fingerprint(),
                 run.checkpoints(),
                 Anchoring.of(run),
-                ClassHashes.of(List.of(run.scenario())), null);
+                ClassHashes.of(List.of(run.scenario())),
+                null);
     }
 
     /** Returns a copy of this capsule with the given anchors. */
@@ -175,13 +179,29 @@ public record Capsule(
                 violation,
                 fingerprint,
                 checkpoints,
-                List.copyOf(anchors), classes, log); }
+                List.copyOf(anchors),
+                classes,
+                log);
+    }
 
-/** Returns a copy with this log context. */
-@Internal
-public Capsule withLog(@Nullable LogContext other) {
-return new Capsule(format, formatVersion, lockstepVersion, scenario, seed, faults, administration, violation, fingerprint, checkpoints, anchors, classes, other);
-}
+    /** Returns a copy with this log context. */
+    @Internal
+    public Capsule withLog(@Nullable LogContext other) {
+        return new Capsule(
+                format,
+                formatVersion,
+                lockstepVersion,
+                scenario,
+                seed,
+                faults,
+                administration,
+                violation,
+                fingerprint,
+                checkpoints,
+                anchors,
+                classes,
+                other);
+    }
 
     /**
      * Reads a capsule from a file.

@@ -13,11 +13,13 @@ import java.util.List;
 @Internal
 public record LogContext(List<String> kinds, List<String> present, List<String> absent) {
 
-/** Returns whether anything distinguishes this variant. */
-public boolean isDistinguished() { return !present.isEmpty() || !absent.isEmpty(); }
+    /** Returns whether anything distinguishes this variant. */
+    public boolean isDistinguished() {
+        return !present.isEmpty() || !absent.isEmpty();
+    }
 
-/** Returns whether a failure that follows these kinds of lines is still the same variant. */
-public boolean accepts(List<String> other) {
-return other.containsAll(present) && absent.stream().noneMatch(other::contains);
-}
+    /** Returns whether a failure that follows these kinds of lines is still the same variant. */
+    public boolean accepts(List<String> other) {
+        return other.containsAll(present) && absent.stream().noneMatch(other::contains);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.NodeLifecycle;
@@ -125,6 +126,8 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     public void observe(long timeNanos, int node, ProtocolEvent payload) {
         if (payload instanceof LogLine line) {
             log.add(timeNanos, node, line, !isStopped);
+            return;
+        } else if (payload instanceof LoggedException) {
             return;
         }
         // the kernel announces a start just before it counts that event

@@ -1,13 +1,17 @@
 package dev.lockstep.server;
 
-import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ExternalSystem;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -18,8 +22,14 @@ final class ForbiddenLogLines implements Invariant {
 
     private final boolean hasPatterns;
     private final Cluster cluster;
+
+    /** The exception of each thread's next line. */
+    private final Map<Writer, String> pending = new HashMap<>();
+
     private long lines;
     private boolean hasServerLogged;
+
+    private record Writer(int node, String thread) {}
 
     ForbiddenLogLines(IntFunction<List<String>> ofNode, Cluster cluster) {
         this.cluster = cluster;
@@ -37,20 +47,24 @@ final class ForbiddenLogLines implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(LogLine.class);
+        return List.of(LogLine.class, LoggedException.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof LoggedException thrown) {
+            pending.put(new Writer(node, thrown.thread()), thrown.identity());
+        }
         if (!(event instanceof LogLine line)) {
             return;
         }
         lines++;
+        String site = Objects.requireNonNullElse(pending.remove(new Writer(node, line.thread())), "");
         hasServerLogged |= cluster.isReplica(node) && !patterns.get(node).isEmpty();
         for (LogPattern pattern : patterns.get(node)) {
             if (pattern.matches(line)) {
                 throw violation(cluster.nameOf(node, "node") + " logged: " + line.text())
-                        .ruleAt("matches " + pattern + " in " + line.logger(), line.thrown())
+                        .ruleAt("matches " + pattern + " in " + line.logger(), site)
                         .nodes(node);
             }
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
@@ -258,6 +259,19 @@ final class ServerProtocolTest {
                 catchThrowable(() -> check.observe(0, 0, new LogLine(level, "store", "main", "disk failed")));
 
         assertThat(thrown instanceof InvariantViolation).isEqualTo(isForbidden);
+    }
+
+    @Test
+    void aLoggedExceptionIsTheSiteOfItsOwnLineOnly() {
+        ForbiddenLogLines check = new ForbiddenLogLines(node -> List.of("failed"), new Cluster(1, 1));
+        LogLine line = new LogLine(LogLine.Level.WARN, "store", "main", "disk failed");
+        check.observe(0, 0, LoggedException.of("main", new IllegalStateException()));
+
+        InvariantViolation first = (InvariantViolation) catchThrowable(() -> check.observe(0, 0, line));
+        InvariantViolation second = (InvariantViolation) catchThrowable(() -> check.observe(0, 0, line));
+
+        assertThat(first.facts().site()).startsWith("java.lang.IllegalStateException");
+        assertThat(second.facts().site()).isEmpty();
     }
 
     @ParameterizedTest

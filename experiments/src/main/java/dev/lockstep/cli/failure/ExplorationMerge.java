@@ -1,6 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.report.HuntReport;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -8,6 +7,7 @@ import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.store.ShardedExploration;
 import dev.lockstep.node.Internal;
+import dev.lockstep.report.HuntReport;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
 import java.io.PrintStream;
@@ -61,7 +61,7 @@ public final class ExplorationMerge {
         FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers());
         session.onInterrupt(artifacts::stop);
         HuntReport report = artifacts.report(shards.trail(), true);
-return ExploreCommand.print(plan, report, artifacts.sequel(report, null), session);
+        return ExploreCommand.print(plan, report, artifacts.sequel(report, null), session);
     }
 
     private static boolean hasSweep(Path folder) {

@@ -1,7 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.report.HuntReport.Sequel;
-import java.util.function.LongFunction;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.check.FailedCode;
@@ -17,6 +15,7 @@ import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -24,13 +23,12 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.RunPlace;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +48,7 @@ final class ExplorationSession implements HuntListener {
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
-private final boolean stopsAtFailure;
+    private final boolean stopsAtFailure;
     private volatile boolean isStopped;
 
     ExplorationSession(
@@ -58,8 +56,9 @@ private final boolean stopsAtFailure;
             ExplorationStore store,
             @Nullable RunPlace place,
             CommandSession session,
-            ProgressDisplay progress, boolean stopsAtFailure) {
-this.stopsAtFailure = stopsAtFailure;
+            ProgressDisplay progress,
+            boolean stopsAtFailure) {
+        this.stopsAtFailure = stopsAtFailure;
         this.plan = plan;
         this.store = store;
         this.messages = session.messages();
@@ -93,10 +92,14 @@ this.stopsAtFailure = stopsAtFailure;
     }
 
     /** Groups the failures of the report, and adds the commands that follow from them. */
-Sequel sequel(HuntReport report, LongFunction<String> explore) { return artifacts.sequel(report, explore); }
+    Sequel sequel(HuntReport report, LongFunction<String> explore) {
+        return artifacts.sequel(report, explore);
+    }
 
-@Override
-public boolean stopsAtFailure() { return stopsAtFailure; }
+    @Override
+    public boolean stopsAtFailure() {
+        return stopsAtFailure;
+    }
 
     /**
      * Executes one pilot run to warn about message types that are never sent and triggers that never fire. The

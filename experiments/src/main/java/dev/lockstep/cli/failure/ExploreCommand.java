@@ -1,6 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -21,6 +20,7 @@ import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
@@ -127,9 +127,9 @@ public final class ExploreCommand extends Subcommand {
     private @Nullable Path out;
 
     @Option(names = "--fail-fast", description = "Stop at the first new failure that checks.known does not list.")
-private boolean failFast;
+    private boolean failFast;
 
-@Mixin
+    @Mixin
     private final DistributionOptions distribution = new DistributionOptions();
 
     public ExploreCommand(Terminal terminal) {
@@ -181,14 +181,16 @@ private boolean failFast;
     }
 
     /** Returns the command that starts this exploration anew, with a number of runs. */
-private String repetition(HuntPlan plan, long runs) {
-List<String> options = new ArrayList<>(List.of("--seeds", "1.." + runs, "--fail-fast"));
-if (plan.strategy() != StrategyName.GUIDED) { options.addAll(List.of("--strategy", plan.strategy().name().toLowerCase(Locale.ROOT))); }
-assignments.forEach(assignment -> options.addAll(List.of("--set", assignment)));
-return CommandLines.explore(scenario, options);
-}
+    private String repetition(HuntPlan plan, long runs) {
+        List<String> options = new ArrayList<>(List.of("--seeds", "1.." + runs, "--fail-fast"));
+        if (plan.strategy() != StrategyName.GUIDED) {
+            options.addAll(List.of("--strategy", plan.strategy().name().toLowerCase(Locale.ROOT)));
+        }
+        assignments.forEach(assignment -> options.addAll(List.of("--set", assignment)));
+        return CommandLines.explore(scenario, options);
+    }
 
-private HuntPlan plan() {
+    private HuntPlan plan() {
         Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
         if (jobs < 1 || jobs > MAX_JOBS) {

@@ -1,24 +1,21 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.report.HuntReport.Sequel;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import dev.lockstep.report.FailureGroups;
-import dev.lockstep.shrink.FailureShape;
-import dev.lockstep.explore.Consequences;
-import dev.lockstep.scenario.RunFailedException;
-import dev.lockstep.explore.Variants;
-import dev.lockstep.explore.Hunt;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.explore.Consequences;
 import dev.lockstep.explore.Finding;
+import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.Variants;
+import dev.lockstep.report.FailureGroups;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Beside;
 import dev.lockstep.report.HuntReport.Prey;
+import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.ShrinkListener;
@@ -34,7 +31,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
 final class FailureArtifacts {
@@ -77,20 +77,24 @@ final class FailureArtifacts {
     }
 
     /** Groups the failures of a report, and adds the commands that follow from them. */
-Sequel sequel(HuntReport report, @Nullable LongFunction<String> explore) {
-return new Sequel(continuations, FailureGroups.of(report.prey(), this::consequences), explore);
-}
+    Sequel sequel(HuntReport report, @Nullable LongFunction<String> explore) {
+        return new Sequel(continuations, FailureGroups.of(report.prey(), this::consequences), explore);
+    }
 
-/** A run that is not fully shrunk may show unrelated failures too, so it is not continued. */
-private Set<FailureShape> consequences(Prey failure) {
-if (isStopped || continuations.containsKey(failure.file())) { return Set.of(); }
-try {
-return OrderedExecutor.callUnless(() -> isStopped, () -> Consequences.of(failure.capsule(), ProgressListener.cancellingWhen(() -> isStopped)));
-} catch (InvalidInputException | RunFailedException | CancellationException e) {
-messages.println("seed " + failure.seed() + " was not continued after its failure: " + e.getMessage());
-return Set.of();
-}
-}
+    /** A run that is not fully shrunk may show unrelated failures too, so it is not continued. */
+    private Set<FailureShape> consequences(Prey failure) {
+        if (isStopped || continuations.containsKey(failure.file())) {
+            return Set.of();
+        }
+        try {
+            return OrderedExecutor.callUnless(
+                    () -> isStopped,
+                    () -> Consequences.of(failure.capsule(), ProgressListener.cancellingWhen(() -> isStopped)));
+        } catch (InvalidInputException | RunFailedException | CancellationException e) {
+            messages.println("seed " + failure.seed() + " was not continued after its failure: " + e.getMessage());
+            return Set.of();
+        }
+    }
 
     /** Shrinks a failure and replaces its capsule with the minimal counterexample. */
     private Prey shrunk(Finding finding, Hunt hunt) {

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
@@ -10,6 +9,7 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.shrink.LastingReplay;
@@ -94,7 +94,7 @@ public final class ReplayCommand extends Subcommand {
             lasting = LastingReplay.of(capsule, progress);
         }
         Replay replay = lasting.replay();
-CheckText.knownFailures(CheckSummary.of(replay.result().checks())).forEach(out::println);
+        CheckText.knownFailures(CheckSummary.of(replay.result().checks())).forEach(out::println);
         if (replay.reproduced()) {
             out.println(
                     capsule.showsAssertion()

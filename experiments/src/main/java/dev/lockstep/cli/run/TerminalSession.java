@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.scenario.KnownFailure;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
@@ -20,6 +19,7 @@ import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ExperimentSession;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -458,10 +458,10 @@ final class TerminalSession implements ExperimentSession {
 
     private void printTrailer(PrintStream out) {
         thresholds.print(out);
-if (artifacts.capsules().size() == 1 && shown != null) {
-shown.violations().forEach(violation -> out.println(KnownFailure.advice(violation)));
-}
-artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
+        if (artifacts.capsules().size() == 1 && shown != null) {
+            shown.violations().forEach(violation -> out.println(KnownFailure.advice(violation)));
+        }
+        artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
         out.flush();
     }
 }

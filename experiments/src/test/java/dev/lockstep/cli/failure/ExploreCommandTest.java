@@ -67,17 +67,18 @@ class ExploreCommandTest {
         assertThat(text(err)).contains("must be a different directory").hasLineCount(1);
     }
 
-@Test
-void failFastEndsAtTheFirstFailureAndSaysHowToVerifyAFix() {
-assertThat(stale("1..50", "--fail-fast", "--jobs", "2")).isEqualTo(ExitCode.FAILED);
-assertThat(text(out)).contains("search ended: 1 runs", "in 1 of 1 runs, so a fix is credible after 59 runs");
-}
+    @Test
+    void failFastEndsAtTheFirstFailureAndSaysHowToVerifyAFix() {
+        assertThat(stale("1..50", "--fail-fast", "--jobs", "2")).isEqualTo(ExitCode.FAILED);
+        assertThat(text(out)).contains("search ended: 1 runs", "in 1 of 1 runs, so a fix is credible after 59 runs");
+    }
 
-@Test
-void aKnownFailureIsCountedAndDoesNotFailTheCommand() {
-assertThat(stale("1..1", "--set", "checks.known=[{name: STALE, check: linearizability, message: key}]")).isZero();
-assertThat(text(out)).containsPattern("known failure STALE +occurred").contains("UNDECIDED");
-}
+    @Test
+    void aKnownFailureIsCountedAndDoesNotFailTheCommand() {
+        assertThat(stale("1..1", "--set", "checks.known=[{name: STALE, check: linearizability, message: key}]"))
+                .isZero();
+        assertThat(text(out)).containsPattern("known failure STALE +occurred").contains("UNDECIDED");
+    }
 
     @Test
     void allOrdersOfASmallScopeAreTriedAndCounted() {

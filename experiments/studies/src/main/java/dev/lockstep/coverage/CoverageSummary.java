@@ -37,16 +37,17 @@ public record CoverageSummary(
         Map<String, String> numbers,
         Items faults,
         List<String> notes,
-        @Nullable CombinationCoverage combinations, @Default("{}") Map<String, Long> logKinds) {
+        @Nullable CombinationCoverage combinations,
+        @Default("{}") Map<String, Long> logKinds) {
 
     /** The summary of an empty set of runs. */
-    public static final CoverageSummary EMPTY =
-            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, Map.of());
+    public static final CoverageSummary EMPTY = new CoverageSummary(
+            0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, Map.of());
 
     private static final String VARIED = "(varied)";
 
-/** Lines that quote arbitrary words would otherwise add kinds without bound. */
-private static final int MAX_LOG_KINDS = 5_000;
+    /** Lines that quote arbitrary words would otherwise add kinds without bound. */
+    private static final int MAX_LOG_KINDS = 5_000;
 
     /**
      * Branch coverage.
@@ -128,7 +129,8 @@ private static final int MAX_LOG_KINDS = 5_000;
                 List.copyOf(new TreeSet<>(concat(notes, later.notes))),
                 combinations == null
                         ? later.combinations
-                        : later.combinations == null ? combinations : combinations.plus(later.combinations), plusLogKinds(later.logKinds));
+                        : later.combinations == null ? combinations : combinations.plus(later.combinations),
+                plusLogKinds(later.logKinds));
     }
 
     /** Returns the progress of the enumeration, unless it is known to be that of other code. */
@@ -137,15 +139,19 @@ private static final int MAX_LOG_KINDS = 5_000;
     }
 
     public CoverageSummary withCombinations(@Nullable CombinationCoverage other) {
-        return new CoverageSummary(runs, branches, assertions, messages, options, numbers, faults, notes, other, logKinds); }
+        return new CoverageSummary(
+                runs, branches, assertions, messages, options, numbers, faults, notes, other, logKinds);
+    }
 
-private Map<String, Long> plusLogKinds(Map<String, Long> later) {
-SortedMap<String, Long> sum = new TreeMap<>(logKinds);
-new TreeMap<>(later).forEach((kind, count) -> {
-if (sum.size() < MAX_LOG_KINDS || sum.containsKey(kind)) { sum.merge(kind, count, Long::sum); }
-});
-return sum;
-}
+    private Map<String, Long> plusLogKinds(Map<String, Long> later) {
+        SortedMap<String, Long> sum = new TreeMap<>(logKinds);
+        new TreeMap<>(later).forEach((kind, count) -> {
+            if (sum.size() < MAX_LOG_KINDS || sum.containsKey(kind)) {
+                sum.merge(kind, count, Long::sum);
+            }
+        });
+        return sum;
+    }
 
     /**
      * Returns the options, other than booleans and enums, that had the same value in all runs, as {@code path=value}.

@@ -87,7 +87,9 @@ public final class RunCoverage {
                 Items.of(choices, chosen),
                 numbers,
                 Items.of(allowedKinds(), faults),
-                notes, null, logKinds);
+                notes,
+                null,
+                logKinds);
     }
 
     private List<String> allowedKinds() {

@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.shrink.LogKinds;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -21,7 +20,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.shrink.FailureShape;
-import dev.lockstep.store.Capsule;
+import dev.lockstep.shrink.LogKinds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -192,7 +191,8 @@ final class CoverageRunner {
             StopWatch watch) {
         Coverage states = new Coverage(runnable.cluster());
         LogKinds log = new LogKinds(runnable.cluster());
-Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states, log) : List.of(states, log, end));
+        Run run = Runner.prepare(
+                runnable, planned.seed(), end == null ? List.of(states, log) : List.of(states, log, end));
         ProgressListener progress = ProgressListener.both(
                 run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
         StepRecorder steps = new StepRecorder(run.scenario());
@@ -218,8 +218,11 @@ Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states,
                 features,
                 steps.steps(),
                 coverage.effectiveFaults(),
-                checked.violation().map(violation -> log.capsule(run, violation)).orElse(null));
-        return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes, log.counts()), run.fingerprint());
+                checked.violation()
+                        .map(violation -> log.capsule(run, violation))
+                        .orElse(null));
+        return new Finished(
+                tried, states.states(), checked.checks(), coverage.summary(notes, log.counts()), run.fingerprint());
     }
 
     private static Scenario copy(Scenario scenario, ClassLoader loader) {

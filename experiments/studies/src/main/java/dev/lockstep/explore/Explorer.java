@@ -116,7 +116,6 @@ final class Explorer implements Hunter {
     }
 
     private boolean isOver() {
-        return isStopped
-                || results.isOver(plan.budget());
+        return isStopped || results.isOver(plan.budget());
     }
 }

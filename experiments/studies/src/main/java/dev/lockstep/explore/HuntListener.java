@@ -9,6 +9,8 @@ public interface HuntListener {
     /** Called on the first occurrence of each distinct failure. */
     void found(Finding finding);
 
-/** Returns whether the exploration ends with the first failure that it passes to {@link #found}. */
-default boolean stopsAtFailure() { return false; }
+    /** Returns whether the exploration ends with the first failure that it passes to {@link #found}. */
+    default boolean stopsAtFailure() {
+        return false;
+    }
 }

@@ -5,17 +5,10 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Violation;
-import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +31,7 @@ public final class ResultAccumulator {
 
     private CheckSummary checks;
     private CoverageSummary coverage;
-private volatile boolean isDone;
+    private volatile boolean isDone;
 
     /** Resumes from earlier progress. */
     public ResultAccumulator(Trail before, HuntListener listener) {
@@ -83,7 +76,10 @@ private volatile boolean isDone;
         Capsule failure = tried.failure();
         if (failure != null) {
             Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
-if (variants.add(finding, failure, coverage)) { isDone = listener.stopsAtFailure(); listener.found(finding); }
+            if (variants.add(finding, failure, coverage)) {
+                isDone = listener.stopsAtFailure();
+                listener.found(finding);
+            }
         }
     }
 
@@ -106,7 +102,9 @@ if (variants.add(finding, failure, coverage)) { isDone = listener.stopsAtFailure
     }
 
     /** Returns whether a failure has ended the exploration, or its budget, if any, has elapsed since it was started or resumed. */
-public boolean isOver(@Nullable Duration budget) { return isDone || (budget != null && elapsedNanos() >= budget.toNanos()); }
+    public boolean isOver(@Nullable Duration budget) {
+        return isDone || (budget != null && elapsedNanos() >= budget.toNanos());
+    }
 
     long elapsedNanos() {
         return System.nanoTime() - startNanos;

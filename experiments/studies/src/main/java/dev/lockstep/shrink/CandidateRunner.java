@@ -1,7 +1,5 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.store.LogContext;
-import java.util.List;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -9,10 +7,12 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Jdk;
+import dev.lockstep.store.LogContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -39,7 +39,7 @@ final class CandidateRunner implements AutoCloseable {
 
     private final int rejectionsPerWorker;
     private final FailureShape shape;
-private final @Nullable LogContext context;
+    private final @Nullable LogContext context;
     private final ShrinkLimits limits;
     private final Predicate<Scenario> isAllowed;
     private final BooleanSupplier isOver;
@@ -72,7 +72,7 @@ private final @Nullable LogContext context;
             IntConsumer counter) {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
         this.shape = FailureShape.of(failure.violation());
-this.context = failure.log();
+        this.context = failure.log();
         // only the capsules of threaded libraries name a JDK
         this.rejectionsPerWorker =
                 Jdk.in(failure.lockstepVersion()).isEmpty() ? REJECTIONS_PER_WORKER : REJECTIONS_PER_THREADED_WORKER;
@@ -213,12 +213,13 @@ this.context = failure.log();
             };
             try {
                 LogKinds log = new LogKinds(attempt.scenario().cluster());
-Run run = Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log));
+                Run run =
+                        Runner.prepare(attempt.scenario(), attempt.seed(), context == null ? List.of() : List.of(log));
                 return run.findViolation(ProgressListener.both(
                                 horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .filter(violation -> FailureShape.of(violation).equals(shape))
                         .filter(violation -> context == null || context.accepts(log.before(violation)))
-.map(violation -> Capsule.of(run, violation).withLog(context))
+                        .map(violation -> Capsule.of(run, violation).withLog(context))
                         .orElse(null);
             } catch (RuntimeException e) {
                 // A scenario that was cancelled, is invalid or hits a defect does not reproduce the failure.

@@ -1,8 +1,8 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.node.Internal;
-import dev.lockstep.hosting.LogLine;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Run;
@@ -21,58 +21,72 @@ import java.util.stream.Stream;
 @Internal
 public final class LogKinds implements Observer {
 
-/** Enough for a restart or an election, and the synchronization that follows. */
-private static final int RECENT_KINDS = 60;
+    /** Enough for a replica to join a leader. More would include the incidental errors of the fault before that. */
+    private static final int RECENT_KINDS = 40;
 
-private static final int KIND_WORDS = 6;
+    private static final int KIND_WORDS = 6;
 
-/** Words with digits or slashes are ids, counters, addresses and paths. */
-private static final Pattern VARIABLE_WORD = Pattern.compile("[\\d/]");
+    /** Words with digits or slashes are ids, counters, addresses and paths. */
+    private static final Pattern VARIABLE_WORD = Pattern.compile("[\\d/]");
 
-private static final Pattern SEPARATOR = Pattern.compile("[\\s=,;:()\\[\\]{}]+");
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s=,;:()\\[\\]{}]+");
 
-private final Cluster cluster;
-private final Map<String, Long> counts = new HashMap<>();
+    private final Cluster cluster;
+    private final Map<String, Long> counts = new HashMap<>();
 
-/** The latest distinct kinds of each replica, oldest first. */
-private final Map<Integer, Set<String>> recent = new HashMap<>();
+    /** The latest distinct kinds of each replica, oldest first. */
+    private final Map<Integer, Set<String>> recent = new HashMap<>();
 
-public LogKinds(Cluster cluster) { this.cluster = cluster; }
+    public LogKinds(Cluster cluster) {
+        this.cluster = cluster;
+    }
 
-@Override
-public List<Class<? extends ProtocolEvent>> interests() { return List.of(LogLine.class); }
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(LogLine.class);
+    }
 
-@Override
-public void observe(long timeNanos, int node, ProtocolEvent event) {
-if (event instanceof LogLine line && cluster.isReplica(node)) {
-String kind = kindOf(line);
-counts.merge(kind, 1L, Long::sum);
-Set<String> kinds = recent.computeIfAbsent(node, first -> new LinkedHashSet<>());
-kinds.remove(kind);
-kinds.add(kind);
-if (kinds.size() > RECENT_KINDS) { kinds.remove(kinds.iterator().next()); }
-}
-}
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof LogLine line && cluster.isReplica(node)) {
+            String kind = kindOf(line);
+            counts.merge(kind, 1L, Long::sum);
+            Set<String> kinds = recent.computeIfAbsent(node, first -> new LinkedHashSet<>());
+            kinds.remove(kind);
+            kinds.add(kind);
+            if (kinds.size() > RECENT_KINDS) {
+                kinds.remove(kinds.iterator().next());
+            }
+        }
+    }
 
-/** Returns the simple name of the logger and the first words of the message, without those that vary. */
-private static String kindOf(LogLine line) {
-StringBuilder kind = new StringBuilder(line.logger().substring(line.logger().lastIndexOf('.') + 1)).append(':');
-Stream.of(SEPARATOR.split(line.text(), KIND_WORDS + 1)).limit(KIND_WORDS)
-.forEach(word -> kind.append(' ').append(VARIABLE_WORD.matcher(word).find() ? "#" : word));
-return kind.toString().strip();
-}
+    /** Returns the simple name of the logger and the first words of the message, without those that vary. */
+    private static String kindOf(LogLine line) {
+        StringBuilder kind =
+                new StringBuilder(line.logger().substring(line.logger().lastIndexOf('.') + 1)).append(':');
+        Stream.of(SEPARATOR.split(line.text(), KIND_WORDS + 1))
+                .limit(KIND_WORDS)
+                .forEach(word ->
+                        kind.append(' ').append(VARIABLE_WORD.matcher(word).find() ? "#" : word));
+        return kind.toString().strip();
+    }
 
-/** Returns the number of lines of each kind. */
-public Map<String, Long> counts() { return counts; }
+    /** Returns the number of lines of each kind. */
+    public Map<String, Long> counts() {
+        return counts;
+    }
 
-/** Returns the latest kinds of the replicas that a violation names. */
-List<String> before(Violation violation) {
-return Stream.concat(Stream.of(violation.node()), violation.facts().nodes().stream())
-.flatMap(node -> recent.getOrDefault(node, Set.of()).stream()).distinct().toList();
-}
+    /** Returns the latest kinds of the replicas that a violation names. */
+    List<String> before(Violation violation) {
+        return Stream.concat(Stream.of(violation.node()), violation.facts().nodes().stream())
+                .flatMap(node -> recent.getOrDefault(node, Set.of()).stream())
+                .distinct()
+                .toList();
+    }
 
-/** Returns the capsule of the observed run, with its log context if anything was logged. */
-public Capsule capsule(Run run, Violation violation) {
-return Capsule.of(run, violation).withLog(counts.isEmpty() ? null : new LogContext(before(violation), List.of(), List.of()));
-}
+    /** Returns the capsule of the observed run, with its log context if anything was logged. */
+    public Capsule capsule(Run run, Violation violation) {
+        return Capsule.of(run, violation)
+                .withLog(counts.isEmpty() ? null : new LogContext(before(violation), List.of(), List.of()));
+    }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.store.LogContext;
-import org.jspecify.annotations.Nullable;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import dev.lockstep.execution.OrderedExecutor;
@@ -12,12 +10,14 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.LogContext;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for the simplest scenario that reproduces a failure, with its seed or another. An instance can shrink several
@@ -80,16 +80,17 @@ public final class Shrinker {
      * @throws CancellationException if shrinking is stopped before a long original run has reproduced the failure
      */
     public Shrunk shrink(Scenario resolved, long seed, Violation violation, ShrinkListener listener) {
-return shrink(resolved, seed, violation, null, listener);
-}
+        return shrink(resolved, seed, violation, null, listener);
+    }
 
-/** Shrinks the failure of a capsule, and preserves the log lines that distinguish it from other variants. */
-@Internal
-public Shrunk shrink(Capsule capsule, ShrinkListener listener) {
-return shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), capsule.log(), listener);
-}
+    /** Shrinks the failure of a capsule, and preserves the log lines that distinguish it from other variants. */
+    @Internal
+    public Shrunk shrink(Capsule capsule, ShrinkListener listener) {
+        return shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), capsule.log(), listener);
+    }
 
-private Shrunk shrink(Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener listener) {
+    private Shrunk shrink(
+            Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener listener) {
         // The original description would not apply to the shrunk scenario.
         Scenario scenario = resolved.toBuilder().description("").build();
         long firstNanos = System.nanoTime();

@@ -14,8 +14,7 @@ import java.util.TreeSet;
 /** No "always" assertion of an application is false. Each assertion is a rule of its own. */
 final class AssertionsCheck implements Invariant {
 
-static final String NAME = "assertions";
-
+    static final String NAME = "assertions";
 
     private final Cluster cluster;
     private final Set<String> reached = new TreeSet<>();

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.checks;
 
-import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.FailedCode;
@@ -11,6 +10,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
@@ -89,20 +89,22 @@ public record CheckLedger(
     }
 
     /** Returns a copy with more entries. They take precedence over entries of the same name and status. */
-CheckLedger with(List<CheckResult> more) {
-List<CheckResult> all = new ArrayList<>(more);
-all.addAll(checks);
-return new CheckLedger(merged(all), observing, violation, undecided);
-}
+    CheckLedger with(List<CheckResult> more) {
+        List<CheckResult> all = new ArrayList<>(more);
+        all.addAll(checks);
+        return new CheckLedger(merged(all), observing, violation, undecided);
+    }
 
-/** Returns the ledger of a run that had to end at a known failure. No check has passed or failed. */
-static CheckLedger abandoned(List<Invariant> invariants, CheckActivity activity) {
-List<CheckResult> checks = invariants.stream()
-.map(invariant -> entry(invariant, activity, CheckStatus.UNDECIDED, KnownFailure.PREFIX + "ended the run")).toList();
-return new CheckLedger(merged(checks), List.of(), null, List.of());
-}
+    /** Returns the ledger of a run that had to end at a known failure. No check has passed or failed. */
+    static CheckLedger abandoned(List<Invariant> invariants, CheckActivity activity) {
+        List<CheckResult> checks = invariants.stream()
+                .map(invariant ->
+                        entry(invariant, activity, CheckStatus.UNDECIDED, KnownFailure.PREFIX + "ended the run"))
+                .toList();
+        return new CheckLedger(merged(checks), List.of(), null, List.of());
+    }
 
-/** Returns a copy in which those of the named checks that did not run have this reason. */
+    /** Returns a copy in which those of the named checks that did not run have this reason. */
     CheckLedger notRunBecause(String reason, List<String> names) {
         List<CheckResult> all = checks.stream()
                 .map(check -> check.status() == CheckStatus.NOT_RUN && names.contains(check.name())

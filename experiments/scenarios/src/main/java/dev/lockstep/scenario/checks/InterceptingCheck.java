@@ -25,10 +25,14 @@ abstract class InterceptingCheck implements Invariant {
      */
     abstract Undecided intercept(InvariantViolation violation, long nowNanos);
 
-/** Returns whether the check still runs after an intercepted violation. */
-boolean continues() { return false; }
+    /** Returns whether the check still runs after an intercepted violation. */
+    boolean continues() {
+        return false;
+    }
 
-final boolean isDowngraded() { return downgraded != null; }
+    final boolean isDowngraded() {
+        return downgraded != null;
+    }
 
     @Override
     public String name() {

@@ -69,10 +69,10 @@ public final class RunChecks {
     private final List<String> safety = new ArrayList<>();
     private final List<Undecided> undecidable = new ArrayList<>();
     private final AssertionsCheck assertions;
-private final KnownFailures known;
+    private final KnownFailures known;
 
-/** Whether the checks that are now being added require progress. */
-private boolean addsLiveness;
+    /** Whether the checks that are now being added require progress. */
+    private boolean addsLiveness;
 
     private @Nullable SynchronyMonitor monitor;
     private @Nullable ProgressCheck progress;
@@ -92,7 +92,7 @@ private boolean addsLiveness;
         this.run = run;
         this.settings = run.scenario().checks();
         this.known = new KnownFailures(settings.known());
-this.deployment = run.scenario().deployment();
+        this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
         this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
@@ -103,8 +103,12 @@ this.deployment = run.scenario().deployment();
         addOfApplication(!hasProcesses || deployment.ordersEvents());
         active.forEach(check -> safety.add(check.name()));
         addsLiveness = true;
-addProgress(); addLiveness(); addCoreLiveness(); addAccuracy(false); addAccuracy(true);
-addsLiveness = false;
+        addProgress();
+        addLiveness();
+        addCoreLiveness();
+        addAccuracy(false);
+        addAccuracy(true);
+        addsLiveness = false;
     }
 
     /**
@@ -219,9 +223,9 @@ addsLiveness = false;
      * @param followsMetrics whether a check receives each event after the metrics, on their thread, with no other event in between
      */
     public void shareOperations(ClientMeasure metrics, Predicate<Observer> followsMetrics) {
-if (!known.isEmpty()) {
-return; // the host delivers events to wrappers of the checks
-}
+        if (!known.isEmpty()) {
+            return; // the host delivers events to wrappers of the checks
+        }
         run.streamedCheck().filter(followsMetrics).ifPresent(check -> check.shareOperations(metrics));
         if (progress != null && followsMetrics.test(progress.invariant())) {
             List<Watchdog> watchdogs = progress.watchdogs();
@@ -232,9 +236,11 @@ return; // the host delivers events to wrappers of the checks
     }
 
     /** Returns whether a node's failure is a known one, after which the node crashes and the run continues. */
-public boolean toleratesCrash(InvariantViolation failure) { return known.toleratesCrash(failure); }
+    public boolean toleratesCrash(InvariantViolation failure) {
+        return known.toleratesCrash(failure);
+    }
 
-/** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */
+    /** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */
     public void undecided(Undecided undecided) {
         undecidable.add(undecided);
     }
@@ -272,7 +278,8 @@ public boolean toleratesCrash(InvariantViolation failure) { return known.tolerat
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-            ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided)).with(known.results());
+            ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided))
+                    .with(known.results());
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
         }
@@ -294,8 +301,10 @@ public boolean toleratesCrash(InvariantViolation failure) { return known.tolerat
                 && violation.getCause() instanceof InvalidInputException malformed) {
             throw malformed;
         }
-        CheckLedger ledger = known.excuses(violation, false, violation.timeNanos()) ? CheckLedger.abandoned(listed(), activity) : CheckLedger.cutShort(listed(), activity, violation);
-return withoutClientAdvice(ledger).with(known.results());
+        CheckLedger ledger = known.excuses(violation, false, violation.timeNanos())
+                ? CheckLedger.abandoned(listed(), activity)
+                : CheckLedger.cutShort(listed(), activity, violation);
+        return withoutClientAdvice(ledger).with(known.results());
     }
 
     /** An application needs no clients, so advice on how to enable the checks of their operations would mislead. */
@@ -308,8 +317,8 @@ return withoutClientAdvice(ledger).with(known.results());
     /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
     private List<Invariant> listed() {
         return all.stream()
-                .filter(check ->
-                        !check.name().equals(AssertionsCheck.NAME) || assertions.examined().count() > 0)
+                .filter(check -> !check.name().equals(AssertionsCheck.NAME)
+                        || assertions.examined().count() > 0)
                 .toList();
     }
 
@@ -494,12 +503,15 @@ return withoutClientAdvice(ledger).with(known.results());
      * @param obstacle why this run cannot decide it, or null
      */
     private Invariant add(Invariant unguarded, @Nullable String obstacle) {
-Invariant check = known.guard(unguarded, addsLiveness);
-if (obstacle == null) { all.add(check); active.add(check);
+        Invariant check = known.guard(unguarded, addsLiveness);
+        if (obstacle == null) {
+            all.add(check);
+            active.add(check);
         } else {
             skip(check.name(), obstacle);
-            undecidable.add(new Undecided(check.name(), "the whole run", 0, obstacle)); }
-return check;
+            undecidable.add(new Undecided(check.name(), "the whole run", 0, obstacle));
+        }
+        return check;
     }
 
     /** Adds an enabled check that is deferrable if the protocol's code, which it calls, is. */

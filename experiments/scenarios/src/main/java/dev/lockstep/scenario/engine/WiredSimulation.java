@@ -62,8 +62,9 @@ record WiredSimulation(
         ObserverDelivery delivery = new ObserverDelivery(components, checks, observers, isPartitioned);
         ClientMeasure metrics = components.measurements().clientMeasure();
         checks.shareOperations(metrics, check -> delivery.deliversTogether(metrics, check));
-        SimulationBuilder builder =
-                builder(components, partitions, isPartitioned).deferrable(delivery::isDeferred).toleratedFailures(checks::toleratesCrash);
+        SimulationBuilder builder = builder(components, partitions, isPartitioned)
+                .deferrable(delivery::isDeferred)
+                .toleratedFailures(checks::toleratesCrash);
         components.observers(builder::observer, builder::observerUnderTest);
         observers.forEach(builder::observer);
         checks.monitor().ifPresent(builder::observer);

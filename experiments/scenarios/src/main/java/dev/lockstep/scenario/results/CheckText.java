@@ -1,11 +1,11 @@
 package dev.lockstep.scenario.results;
 
-import dev.lockstep.scenario.KnownFailure;
 import com.google.common.base.Strings;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.KnownFailure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -90,9 +90,15 @@ public final class CheckText {
                 .sorted(Comparator.comparing(check -> check.runs().status()))
                 .map(check -> new Row(
                         check.name(),
-                        isKnownFailure(check.name()) ? occurrences(check.runs()) : outcome(check.runs(), summary.runs().total()),
+                        isKnownFailure(check.name())
+                                ? occurrences(check.runs())
+                                : outcome(check.runs(), summary.runs().total()),
                         examined(check),
-                        check.runs().failed() > 0 || (isKnownFailure(check.name()) && check.runs().undecided() > 0) ? "" : check.reason()))
+                        check.runs().failed() > 0
+                                        || (isKnownFailure(check.name())
+                                                && check.runs().undecided() > 0)
+                                ? ""
+                                : check.reason()))
                 .toList();
     }
 
@@ -107,18 +113,28 @@ public final class CheckText {
     }
 
     /** Returns the lines of the known failures alone. */
-public static List<String> knownFailures(CheckSummary summary) {
-return lines(new CheckSummary(summary.runs(), summary.checks().stream().filter(check -> isKnownFailure(check.name())).toList()));
-}
+    public static List<String> knownFailures(CheckSummary summary) {
+        return lines(new CheckSummary(
+                summary.runs(),
+                summary.checks().stream()
+                        .filter(check -> isKnownFailure(check.name()))
+                        .toList()));
+    }
 
-private static boolean isKnownFailure(String check) { return check.startsWith(KnownFailure.PREFIX); }
+    private static boolean isKnownFailure(String check) {
+        return check.startsWith(KnownFailure.PREFIX);
+    }
 
-private static String occurrences(CheckSummary.Counts runs) {
-if (runs.undecided() == 0) { return "did not occur"; }
-return runs.total() == 1 ? "occurred" : String.format(Locale.ROOT, "occurred in %,d of %,d runs", runs.undecided(), runs.total());
-}
+    private static String occurrences(CheckSummary.Counts runs) {
+        if (runs.undecided() == 0) {
+            return "did not occur";
+        }
+        return runs.total() == 1
+                ? "occurred"
+                : String.format(Locale.ROOT, "occurred in %,d of %,d runs", runs.undecided(), runs.total());
+    }
 
-private static String examined(CheckSummary.Total check) {
+    private static String examined(CheckSummary.Total check) {
         Long count = check.examined();
         return count == null || count == 0 ? "" : String.format(Locale.ROOT, "%s: %,d", check.unit(), count);
     }

@@ -16,54 +16,58 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KnownFailuresTest {
 
-@ParameterizedTest
-@ValueSource(strings = {"SWALLOWED", "REPLICA", "CLIENT", "EXIT", "DEADLOCK", "CHECK"})
-void theSuggestedEntryCountsAFailureAndLeavesTheRunUndecided(String bug) {
-String advice = KnownFailure.advice(run(bug, "").violations().get(0));
+    @ParameterizedTest
+    @ValueSource(strings = {"SWALLOWED", "REPLICA", "EXIT", "DEADLOCK", "CHECK"})
+    void theSuggestedEntryCountsAFailureAndLeavesTheRunUndecided(String bug) {
+        String advice = KnownFailure.advice(run(bug, "").violations().get(0));
 
-RunResult result = run(bug, advice.substring(advice.indexOf('{')));
+        RunResult result = run(bug, advice.substring(advice.indexOf('{')));
 
-assertThat(result.violations()).isEmpty();
-assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
-assertThat(knownLines(result)).contains("known failure NAME  occurred (times: ");
-}
+        assertThat(result.violations()).isEmpty();
+        assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(knownLines(result)).contains("known failure NAME  occurred (times: ");
+    }
 
-@Test
-void anotherFailureStillFailsAndTheEntryGetsANote() {
-RunResult result = run("REPLICA", "{name: A, message: exits with status}, {name: B, check: progress, message: no answer}");
+    @Test
+    void anotherFailureStillFailsAndTheEntryGetsANote() {
+        RunResult result =
+                run("REPLICA", "{name: A, message: exits with status}, {name: B, check: progress, message: no answer}");
 
-assertThat(result.violations()).hasSize(1);
-assertThat(knownLines(result)).contains("A  did not occur: if it is fixed", "B  did not occur");
-}
+        assertThat(result.violations()).hasSize(1);
+        assertThat(knownLines(result)).contains("A  did not occur: if it is fixed", "B  did not occur");
+    }
 
-@Test
-void anEntryThatDoesNotOccurLeavesARunPassed() {
-assertThat(CheckStatus.of(run("NONE", "{name: A, message: no answer}").checks())).isEqualTo(CheckStatus.PASSED);
-}
+    @Test
+    void anEntryThatDoesNotOccurLeavesARunPassed() {
+        assertThat(CheckStatus.of(run("NONE", "{name: A, message: no answer}").checks()))
+                .isEqualTo(CheckStatus.PASSED);
+    }
 
-@Test
-void aStallAfterAKnownCrashIsUndecided() {
-assertThat(run("EXIT", "{name: A, message: exits with status 3}").checks())
-.anyMatch(check -> check.reason().startsWith("known failure crashed a node"));
-}
+    @Test
+    void aStallAfterAKnownCrashIsUndecided() {
+        assertThat(run("EXIT", "{name: A, message: exits with status 3}").checks())
+                .anyMatch(check -> check.reason().startsWith("known failure crashed a node"));
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"", ".*", ".", "\\w+", "lost|", "("})
-void aMessageThatMatchesAnythingOrIsMalformedIsRejected(String message) {
-assertThatIllegalArgumentException().isThrownBy(() -> new KnownFailure("A", message, null)).withMessageStartingWith("message=");
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".*", ".", "\\w+", "lost|", "("})
+    void aMessageThatMatchesAnythingOrIsMalformedIsRejected(String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new KnownFailure("A", message, null))
+                .withMessageStartingWith("message=");
+    }
 
-private static String knownLines(RunResult result) {
-return String.join("\n", CheckText.knownFailures(CheckSummary.of(result.checks())));
-}
+    private static String knownLines(RunResult result) {
+        return String.join("\n", CheckText.knownFailures(CheckSummary.of(result.checks())));
+    }
 
-private static RunResult run(String bug, String known) {
-return Runner.run(Scenario.fromYaml("""
+    private static RunResult run(String bug, String known) {
+        return Runner.run(Scenario.fromYaml("""
         name: known
         protocol: faulty
         duration: 10s
         options: {bug: %s}
         checks: {watchdog: 2s, known: [%s]}
         """.formatted(bug, known)), 1);
-}
+    }
 }

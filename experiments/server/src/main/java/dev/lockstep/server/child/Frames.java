@@ -1,5 +1,6 @@
 package dev.lockstep.server.child;
 
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent.AssertionFailed;
 import dev.lockstep.hosting.AssertionEvent.AssertionHeld;
@@ -67,7 +68,9 @@ public final class Frames {
 
     static Frame of(ProtocolEvent event) {
         if (event instanceof LogLine line) {
-            return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text(), line.thrown());
+            return Frame.of(Kind.EVENT, "log", line.level(), line.logger(), line.thread(), line.text());
+        } else if (event instanceof LoggedException thrown) {
+            return Frame.of(Kind.EVENT, "thrown", thrown.thread(), thrown.identity());
         } else if (event instanceof ApplicationEvent named) {
             return Frame.of(Kind.EVENT, "emitted", named.name(), counted(named.fields()));
         } else if (event instanceof AssertionHeld held) {
@@ -130,7 +133,8 @@ public final class Frames {
     public static ProtocolEvent event(Frame frame) {
         return switch (frame.text(0)) {
             case "log" ->
-                new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4), frame.text(5));
+                new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
+            case "thrown" -> new LoggedException(frame.text(1), frame.text(2));
             case "emitted" -> applicationEvent(frame, 1);
             case "held" -> new AssertionHeld(frame.text(1));
             case "violated" -> new AssertionFailed(applicationEvent(frame, 2), frame.text(1));

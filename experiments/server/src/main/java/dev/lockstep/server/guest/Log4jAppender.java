@@ -1,6 +1,6 @@
 package dev.lockstep.server.guest;
 
-import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.GuestServices;
 import java.lang.reflect.InvocationHandler;
@@ -62,12 +62,15 @@ final class Log4jAppender implements InvocationHandler {
         // JMX is not simulated, so Log4j's own beans report errors that a real process would not have
         if (level >= INFO && !logger.startsWith("org.apache.log4j.jmx.")) {
             Object information = call(event, "getThrowableInformation");
-Throwable thrown = information == null ? null : (Throwable) call(information, "getThrowable");
+            Throwable thrown = information == null ? null : (Throwable) call(information, "getThrowable");
+            if (thrown != null) {
+                services.emit(LoggedException.of(Thread.currentThread().getName(), thrown));
+            }
             services.emit(new LogLine(
                     level >= ERROR ? LogLine.Level.ERROR : level >= WARN ? LogLine.Level.WARN : LogLine.Level.INFO,
                     logger,
                     Thread.currentThread().getName(),
-                    call(event, "getRenderedMessage") + (thrown == null ? "" : ": " + thrown), FailedCode.identify(thrown)));
+                    call(event, "getRenderedMessage") + (thrown == null ? "" : ": " + thrown)));
         }
         return null;
     }

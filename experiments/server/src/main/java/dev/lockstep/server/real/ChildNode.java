@@ -1,5 +1,6 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -34,7 +35,9 @@ final class ChildNode implements Node {
         context.hostServices().onExit(() -> {
             child.kill();
             // a forbidden line counts even if it is the last
-            child.events().stream().filter(LogLine.class::isInstance).forEach(context::emit);
+            child.events().stream()
+                    .filter(event -> event instanceof LogLine || event instanceof LoggedException)
+                    .forEach(context::emit);
         });
         child.onOutput(wake);
         emitOutput(context);

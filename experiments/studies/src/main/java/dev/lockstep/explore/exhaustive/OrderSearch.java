@@ -126,8 +126,7 @@ public final class OrderSearch implements Hunter {
     }
 
     private boolean isOver() {
-        return isStopped
-                || results.isOver(plan.budget());
+        return isStopped || results.isOver(plan.budget());
     }
 
     private void plan(DeliveryOrder order) {

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.store;
 
-import dev.lockstep.explore.Variants;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -10,13 +9,12 @@ import dev.lockstep.explore.HuntFile.Found;
 import dev.lockstep.explore.HuntFile.Subject;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.ResultAccumulator;
 import dev.lockstep.explore.SeedSchedule;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.Variants;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.Seeds;
@@ -28,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,8 +91,10 @@ public final class ShardedExploration {
         this.plan = plan(parts.get(0));
         this.schedule = plan.schedule(
                 parts.stream().map(part -> Math.toIntExact(part.file.runs())).toList());
-        CoverageSummary coverage = parts.stream().map(part -> part.trail.hunt().coverage()).reduce(CoverageSummary.EMPTY, CoverageSummary::plus);
-this.trail = sum(findings(coverage), coverage);
+        CoverageSummary coverage = parts.stream()
+                .map(part -> part.trail.hunt().coverage())
+                .reduce(CoverageSummary.EMPTY, CoverageSummary::plus);
+        this.trail = sum(findings(coverage), coverage);
     }
 
     /**
@@ -191,8 +190,8 @@ this.trail = sum(findings(coverage), coverage);
         }
         all.sort(Comparator.comparingLong(Finding::runs));
         Variants variants = new Variants();
-all.forEach(finding -> variants.merge(finding, coverage));
-return variants.findings();
+        all.forEach(finding -> variants.merge(finding, coverage));
+        return variants.findings();
     }
 
     /** Converts the number of a run within a shard to its number in the whole exploration. Both start at 1. */

@@ -1,6 +1,6 @@
 package dev.lockstep.threads.jdk;
 
-import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
@@ -80,8 +80,11 @@ public final class Logging {
 
     static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
         String line = text(level, message, thrown);
-        Incarnation.current()
-                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line, FailedCode.identify(thrown)));
+        String thread = GuestThread.currentThread().getName();
+        if (thrown != null) {
+            Incarnation.current().emit(LoggedException.of(thread, thrown));
+        }
+        Incarnation.current().emit(new LogLine(level, logger, thread, line));
         if (thrown != null) {
             List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown));
         }
