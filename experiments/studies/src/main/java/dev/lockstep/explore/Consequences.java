@@ -23,7 +23,10 @@ public final class Consequences {
     /** Returns the shapes of the violations that follow that of a capsule, if each in turn is treated as a known failure. */
     public static Set<FailureShape> of(Capsule capsule, ProgressListener progress) {
         Set<FailureShape> shapes = new LinkedHashSet<>();
-        Scenario scenario = capsule.resolvedScenario();
+        Scenario shrunk = capsule.resolvedScenario();
+        // shrinking ends a run just after its violation
+        Scenario scenario =
+                shrunk.toBuilder().duration(shrunk.duration().multipliedBy(2)).build();
         Violation last = capsule.violation();
         while (last != null && last.isOfCheck() && shapes.size() < MAX_RUNS) {
             KnownFailure skipped = new KnownFailure(
