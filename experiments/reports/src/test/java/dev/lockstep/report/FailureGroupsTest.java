@@ -43,7 +43,7 @@ class FailureGroupsTest {
 
     private static Prey failure(long seed, String check, List<String> present, List<String> absent) {
         Capsule capsule = Capsule.of(
-                        Runner.prepare(Scenario.builder("echo").build(), seed), new Violation(check, "broken", 1, 1, 0))
+                        Runner.prepare(Scenario.builder("raft").build(), seed), new Violation(check, "broken", 1, 1, 0))
                 .withLog(new LogContext(present, present, absent));
         return new Prey(seed, seed, 0, 1, 0, capsule, Path.of("capsule-" + seed));
     }
