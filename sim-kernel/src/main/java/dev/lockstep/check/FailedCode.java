@@ -230,16 +230,18 @@ public final class FailedCode {
                 .ruleAt(root.getClass().getName(), throwSite(root));
     }
 
+    /** Returns the class and throw site of an exception's root cause. */
+    static String identify(Throwable failure) {
+        Throwable root = rootCause(failure);
+        return root.getClass().getName() + " " + throwSite(root);
+    }
+
     /** Identifies an exit by its status, its callers and the exception that led to it. Programs often share each of them. */
     private static String siteOf(ProcessExit exit) {
         String site = Objects.requireNonNullElse(exit.identity(), String.valueOf(exit.getMessage())) + " at "
                 + ThrowSite.ofExit(framesUnderTest(exit));
         Throwable handled = exit.handled();
-        if (handled == null) {
-            return site;
-        }
-        Throwable root = rootCause(handled);
-        return site + " after " + root.getClass().getName() + " " + throwSite(root);
+        return handled == null ? site : site + " after " + identify(handled);
     }
 
     private static Throwable rootCause(Throwable failure) {

@@ -1,6 +1,7 @@
 package dev.lockstep.kernel;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.Observer;
@@ -34,6 +35,7 @@ public final class SimulationBuilder {
     NodeFailures nodeFailures;
 
     long restartAfterNanos = Long.MAX_VALUE;
+    Predicate<InvariantViolation> toleratedFailures = failure -> false;
     IntFunction<String> nodeNames = node -> "node " + node;
     boolean shuffleTies;
     int runtimeRevision = RuntimeRevision.LATEST;
@@ -109,6 +111,13 @@ public final class SimulationBuilder {
      */
     public SimulationBuilder restartFailedAfter(Duration delay) {
         restartAfterNanos = requirePositive("restartFailedAfter", delay);
+        return this;
+    }
+
+    /** Selects the failures of nodes that count as crashes, although the policy is {@link NodeFailures#VIOLATION}. */
+    @Internal
+    public SimulationBuilder toleratedFailures(Predicate<InvariantViolation> isTolerated) {
+        toleratedFailures = isTolerated;
         return this;
     }
 

@@ -22,6 +22,9 @@ public interface ExternalSystem<O extends Record> {
     /** How long after the last fault every server must be serving again, as a multiple of the longest timeout. */
     int TIMEOUTS_TO_RECOVER = 15;
 
+    /** The name of the check that no node logs a forbidden line. */
+    String FORBIDDEN_LOG_LINES = "forbidden-log-lines";
+
     /** The name of the check of the final phase. */
     String FINAL_READS = "final-reads";
 

@@ -7,6 +7,7 @@ import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.store.ShardedExploration;
 import dev.lockstep.node.Internal;
+import dev.lockstep.report.HuntReport;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.sweep.SweepFolder;
 import java.io.PrintStream;
@@ -59,7 +60,8 @@ public final class ExplorationMerge {
         }
         FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers());
         session.onInterrupt(artifacts::stop);
-        return ExploreCommand.print(plan, artifacts.report(shards.trail(), true), artifacts.continuations(), session);
+        HuntReport report = artifacts.report(shards.trail(), true);
+        return ExploreCommand.print(plan, report, artifacts.sequel(report, null), session);
     }
 
     private static boolean hasSweep(Path folder) {

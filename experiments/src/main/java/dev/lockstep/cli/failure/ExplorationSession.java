@@ -15,6 +15,7 @@ import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.report.HuntReport.Sequel;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -22,13 +23,12 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.RunPlace;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +48,7 @@ final class ExplorationSession implements HuntListener {
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
+    private final boolean stopsAtFailure;
     private volatile boolean isStopped;
 
     ExplorationSession(
@@ -55,7 +56,9 @@ final class ExplorationSession implements HuntListener {
             ExplorationStore store,
             @Nullable RunPlace place,
             CommandSession session,
-            ProgressDisplay progress) {
+            ProgressDisplay progress,
+            boolean stopsAtFailure) {
+        this.stopsAtFailure = stopsAtFailure;
         this.plan = plan;
         this.store = store;
         this.messages = session.messages();
@@ -88,9 +91,14 @@ final class ExplorationSession implements HuntListener {
         return artifacts.report(explorer.trail(), isComplete);
     }
 
-    /** Returns the command that continues each unfinished shrinking, by capsule file. */
-    Map<Path, String> continuations() {
-        return artifacts.continuations();
+    /** Groups the failures of the report, and adds the commands that follow from them. */
+    Sequel sequel(HuntReport report, LongFunction<String> explore) {
+        return artifacts.sequel(report, explore);
+    }
+
+    @Override
+    public boolean stopsAtFailure() {
+        return stopsAtFailure;
     }
 
     /**

@@ -19,6 +19,7 @@ import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ExperimentSession;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -457,6 +458,9 @@ final class TerminalSession implements ExperimentSession {
 
     private void printTrailer(PrintStream out) {
         thresholds.print(out);
+        if (artifacts.capsules().size() == 1 && shown != null) {
+            shown.violations().forEach(violation -> out.println(KnownFailure.advice(violation)));
+        }
         artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
         out.flush();
     }

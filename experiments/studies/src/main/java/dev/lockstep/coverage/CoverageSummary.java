@@ -1,5 +1,6 @@
 package dev.lockstep.coverage;
 
+import dev.lockstep.data.Default;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param combinations the progress of the enumeration; null if there was none
  * @param leaderChanges the changes of leader; null if the protocol has no leader, or an earlier release made the runs
  * @param sites the I/O sites that runs with rounds have passed, each reached if a fault followed it; null without such runs
+ * @param logKinds the number of lines of each kind that the replicas logged
  */
 public record CoverageSummary(
         long runs,
@@ -40,13 +42,17 @@ public record CoverageSummary(
         List<String> notes,
         @Nullable CombinationCoverage combinations,
         @Nullable LeaderChanges leaderChanges,
-        @Nullable Items sites) {
+        @Nullable Items sites,
+        @Default("{}") Map<String, Long> logKinds) {
 
     /** The summary of an empty set of runs. */
     public static final CoverageSummary EMPTY = new CoverageSummary(
-            0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, null, null);
+            0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null, null, null, Map.of());
 
     private static final String VARIED = "(varied)";
+
+    /** Lines that quote arbitrary words would otherwise add kinds without bound. */
+    private static final int MAX_LOG_KINDS = 5_000;
 
     /**
      * Branch coverage.
@@ -135,7 +141,8 @@ public record CoverageSummary(
                 List.copyOf(new TreeSet<>(concat(notes, later.notes))),
                 merged(combinations, later.combinations, CombinationCoverage::plus),
                 merged(leaderChanges, later.leaderChanges, LeaderChanges::plus),
-                merged(sites, later.sites, Items::plus));
+                merged(sites, later.sites, Items::plus),
+                plusLogKinds(later.logKinds));
     }
 
     private static <T> @Nullable T merged(@Nullable T first, @Nullable T second, BinaryOperator<T> merge) {
@@ -149,7 +156,28 @@ public record CoverageSummary(
 
     public CoverageSummary withCombinations(@Nullable CombinationCoverage other) {
         return new CoverageSummary(
-                runs, branches, assertions, messages, options, numbers, faults, notes, other, leaderChanges, sites);
+                runs,
+                branches,
+                assertions,
+                messages,
+                options,
+                numbers,
+                faults,
+                notes,
+                other,
+                leaderChanges,
+                sites,
+                logKinds);
+    }
+
+    private Map<String, Long> plusLogKinds(Map<String, Long> later) {
+        SortedMap<String, Long> sum = new TreeMap<>(logKinds);
+        new TreeMap<>(later).forEach((kind, count) -> {
+            if (sum.size() < MAX_LOG_KINDS || sum.containsKey(kind)) {
+                sum.merge(kind, count, Long::sum);
+            }
+        });
+        return sum;
     }
 
     /**

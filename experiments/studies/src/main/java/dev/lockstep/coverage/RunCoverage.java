@@ -78,7 +78,7 @@ public final class RunCoverage {
     }
 
     /** Returns the summary of the finished run, with its I/O sites if it had rounds. */
-    public CoverageSummary summary(List<String> notes, @Nullable Items sites) {
+    public CoverageSummary summary(List<String> notes, @Nullable Items sites, Map<String, Long> logKinds) {
         OptionalLong leaderChanges = run.roleTimeline().leaderChanges();
         run.observedSimulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
         List<String> faults = effectiveFaults().stream().map(FaultType::key).toList();
@@ -93,7 +93,8 @@ public final class RunCoverage {
                 notes,
                 null,
                 leaderChanges.isPresent() ? new LeaderChanges(leaderChanges.getAsLong(), 1) : null,
-                sites);
+                sites,
+                logKinds);
     }
 
     private List<String> allowedKinds() {

@@ -8,9 +8,11 @@ import dev.lockstep.execution.CountingThread;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.generate.EarlyEnd;
 import dev.lockstep.explore.rounds.Rounds;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Run;
@@ -73,6 +75,14 @@ final class CoverageRunner {
                             + " failed, but not when its faults and operations were repeated; the system may be nondeterministic: "
                             + violation.detail()));
             return new Finished(tried, states, all, coverage, fingerprint);
+        }
+
+        /** Returns whether a check is undecided for another reason than a known log line. */
+        private boolean needsLongerRun() {
+            return checks.stream()
+                    .anyMatch(check -> check.status() == CheckStatus.UNDECIDED
+                            && !check.name().startsWith(KnownFailure.PREFIX)
+                            && !check.name().equals(ExternalSystem.FORBIDDEN_LOG_LINES));
         }
 
         private Optional<FailureShape> shape() {
@@ -228,7 +238,7 @@ final class CoverageRunner {
                             .map(c -> c.name() + c.status() + " "
                                     + c.reason().lines().findFirst().orElse(""))
                             .toList());
-        if (violation == null && played.hasPassed()) {
+        if (violation == null && !played.needsLongerRun()) {
             return played;
         }
         Scenario recorded = violation == null ? rounds.prolonged() : rounds.recorded();

@@ -116,7 +116,6 @@ final class Explorer implements Hunter {
     }
 
     private boolean isOver() {
-        return isStopped
-                || (plan.budget() != null && results.hasElapsed(plan.budget().toNanos()));
+        return isStopped || results.isOver(plan.budget());
     }
 }

@@ -5,17 +5,10 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Violation;
-import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResultAccumulator {
 
     private final HuntListener listener;
-    private final List<Finding> findings;
-
-    /** The index in {@link #findings} of each failure shape. */
-    private final Map<FailureShape, Integer> positions = new LinkedHashMap<>();
+    private final Variants variants = new Variants();
 
     private final Set<Long> states;
     private final double secondsBefore;
@@ -41,6 +31,7 @@ public final class ResultAccumulator {
 
     private CheckSummary checks;
     private CoverageSummary coverage;
+    private volatile boolean isDone;
 
     /** Resumes from earlier progress. */
     public ResultAccumulator(Trail before, HuntListener listener) {
@@ -53,25 +44,7 @@ public final class ResultAccumulator {
         events = hunt.events();
         cpuSecondsBefore = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
-        findings = new ArrayList<>(hunt.findings());
-        for (int i = 0; i < findings.size(); i++) {
-            positions.putIfAbsent(currentShape(findings.get(i).capsule()), i);
-        }
-    }
-
-    /**
-     * Returns the shape of a stored failure in this build. A failure without a named rule is run again, because throw
-     * sites move between builds and older capsules do not record them.
-     */
-    public static FailureShape currentShape(Capsule capsule) {
-        Violation stored = capsule.violation();
-        if (stored.facts().hasNamedRule()) {
-            return FailureShape.of(stored);
-        }
-        return FailureShape.of(Runner.prepare(capsule.resolvedScenario(), capsule.seed())
-                .findViolation(ProgressListener.NONE)
-                .filter(found -> found.invariant().equals(stored.invariant()))
-                .orElse(stored));
+        hunt.findings().forEach(variants::restore);
     }
 
     long runs() {
@@ -102,13 +75,10 @@ public final class ResultAccumulator {
         states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
-            Integer known = positions.putIfAbsent(FailureShape.of(failure.violation()), findings.size());
-            if (known == null) {
-                Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
-                findings.add(finding);
+            Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
+            if (variants.add(finding, failure, coverage)) {
+                isDone = listener.stopsAtFailure();
                 listener.found(finding);
-            } else {
-                findings.set(known, findings.get(known).withOccurrence());
             }
         }
     }
@@ -131,9 +101,9 @@ public final class ResultAccumulator {
                 .toNanos();
     }
 
-    /** Returns whether the given time has elapsed since the exploration was started or resumed. */
-    public boolean hasElapsed(long nanos) {
-        return elapsedNanos() >= nanos;
+    /** Returns whether a failure has ended the exploration, or its budget, if any, has elapsed since it was started or resumed. */
+    public boolean isOver(@Nullable Duration budget) {
+        return isDone || (budget != null && elapsedNanos() >= budget.toNanos());
     }
 
     long elapsedNanos() {
@@ -154,7 +124,7 @@ public final class ResultAccumulator {
                 wallSeconds,
                 cpuSeconds(),
                 isInterrupted,
-                List.copyOf(findings),
+                variants.findings(),
                 scope,
                 checks,
                 coverage);

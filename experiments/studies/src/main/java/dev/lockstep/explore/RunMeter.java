@@ -13,7 +13,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.store.Capsule;
+import dev.lockstep.shrink.LogKinds;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +28,7 @@ final class RunMeter {
     private final Scenario runnable;
     private final Coverage states;
     private final StepRecorder steps;
+    private final LogKinds log;
     private final int[] hits;
 
     private @Nullable Run run;
@@ -48,6 +49,7 @@ final class RunMeter {
         this.runnable = protocol == null ? planned.scenario() : copy(planned.scenario(), protocol.loader());
         this.states = new Coverage(runnable.cluster());
         this.steps = new StepRecorder(runnable);
+        this.log = new LogKinds(runnable.cluster());
         this.hits = new int[protocol == null ? 0 : protocol.counters()];
     }
 
@@ -76,7 +78,7 @@ final class RunMeter {
 
     /** Returns the observers that the run needs, followed by another if there is one. */
     List<Observer> observers(@Nullable Observer other) {
-        return other == null ? List.of(states, steps) : List.of(states, steps, other);
+        return other == null ? List.of(states, steps, log) : List.of(states, steps, log, other);
     }
 
     /** Starts measuring a run that has the {@link #observers} and has not begun. */
@@ -114,7 +116,8 @@ final class RunMeter {
                 steps.steps(),
                 reached.effectiveFaults(),
                 sites,
-                violation == null ? null : Capsule.of(ended, violation));
-        return new Finished(tried, states.states(), checks, reached.summary(notes, sites), ended.fingerprint());
+                violation == null ? null : log.capsule(ended, violation));
+        return new Finished(
+                tried, states.states(), checks, reached.summary(notes, sites, log.counts()), ended.fingerprint());
     }
 }

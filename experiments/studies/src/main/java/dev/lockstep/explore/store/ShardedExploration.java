@@ -9,13 +9,12 @@ import dev.lockstep.explore.HuntFile.Found;
 import dev.lockstep.explore.HuntFile.Subject;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.ResultAccumulator;
 import dev.lockstep.explore.SeedSchedule;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.Variants;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.Seeds;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +91,10 @@ public final class ShardedExploration {
         this.plan = plan(parts.get(0));
         this.schedule = plan.schedule(
                 parts.stream().map(part -> Math.toIntExact(part.file.runs())).toList());
-        this.trail = sum(findings());
+        CoverageSummary coverage = parts.stream()
+                .map(part -> part.trail.hunt().coverage())
+                .reduce(CoverageSummary.EMPTY, CoverageSummary::plus);
+        this.trail = sum(findings(coverage), coverage);
     }
 
     /**
@@ -174,8 +175,8 @@ public final class ShardedExploration {
                 Runtime.getRuntime().availableProcessors());
     }
 
-    /** Returns the earliest failure of each shape, with its occurrences summed over all shards. */
-    private List<Finding> findings() {
+    /** Returns the earliest failure of each variant, with its occurrences summed over all shards. */
+    private List<Finding> findings(CoverageSummary coverage) {
         List<Finding> all = new ArrayList<>();
         for (Part part : parts) {
             for (Finding finding : part.trail.hunt().findings()) {
@@ -188,15 +189,9 @@ public final class ShardedExploration {
             }
         }
         all.sort(Comparator.comparingLong(Finding::runs));
-        Map<FailureShape, Finding> byShape = new LinkedHashMap<>();
-        for (Finding finding : all) {
-            byShape.merge(
-                    ResultAccumulator.currentShape(finding.capsule()),
-                    finding,
-                    (first, later) -> new Finding(
-                            first.capsule(), first.runs(), first.cpuSeconds(), first.times() + later.times()));
-        }
-        return List.copyOf(byShape.values());
+        Variants variants = new Variants();
+        all.forEach(finding -> variants.merge(finding, coverage));
+        return variants.findings();
     }
 
     /** Converts the number of a run within a shard to its number in the whole exploration. Both start at 1. */
@@ -204,7 +199,7 @@ public final class ShardedExploration {
         return schedule.mergedAmongFirst(part.shard.unshardedIndex(Math.toIntExact(runs - 1)) + 1);
     }
 
-    private Trail sum(List<Finding> findings) {
+    private Trail sum(List<Finding> findings, CoverageSummary coverage) {
         List<Hunt> hunts = parts.stream().map(part -> part.trail.hunt()).toList();
         Set<Long> states = new HashSet<>();
         parts.forEach(part -> states.addAll(part.trail.states()));
@@ -218,7 +213,7 @@ public final class ShardedExploration {
                 findings,
                 null,
                 hunts.stream().map(Hunt::checks).reduce(CheckSummary.EMPTY, CheckSummary::merge),
-                hunts.stream().map(Hunt::coverage).reduce(CoverageSummary.EMPTY, CoverageSummary::plus));
+                coverage);
         return new Trail(whole, states, schedule.mergedRuns());
     }
 }
