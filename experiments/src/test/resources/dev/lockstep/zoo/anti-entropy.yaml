@@ -54,3 +54,10 @@ mutants:
       - in: gossip/antientropy/AntiEntropyNode
         replace: "found == null ? append.value() : found.append(append.value())"
         by: "append.value()"
+  - name: fan-out-above-peers
+    fault: picks more peers than there are
+    known: model of a fan-out that exceeds the cluster
+    edits:
+      - in: gossip/PeerChoice
+        replace: 'view.length : cluster.replicas() - 1);'
+        by: 'view.length : requested);'

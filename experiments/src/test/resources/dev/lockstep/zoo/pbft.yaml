@@ -352,3 +352,17 @@ mutants:
       - in: pbft/CertificateRule
         replace: '&& message.digest() == stable.digest()'
         by: '&& true'
+  - name: ring-rounded-down
+    fault: has too few slots for a watermark distance that is not a power of two
+    known: model of OSDI'99 §4.3
+    edits:
+      - in: pbft/SlotLog
+        replace: Integer.highestOneBit(Math.max(1, 2 * watermarkDistance - 1))
+        by: Integer.highestOneBit(watermarkDistance)
+  - name: acknowledgements-of-eight
+    fault: keeps the replicas that acknowledge a view change in one byte
+    known: model of a set that is too narrow
+    edits:
+      - in: pbft/AcknowledgedNewViews
+        replace: return certified.cardinality() + 1 >= replica.quorums.quorum();
+        by: return certified.get(0, 8).cardinality() + 1 >= replica.quorums.quorum();

@@ -439,3 +439,26 @@ mutants:
       - in: raft/ClientRequestHandler
         replace: if (transfer.isInProgress()) {
         by: if (transfer.isInProgress() && deferred.size() > 1000) {
+  - name: equal-election-timeouts
+    fault: divides by the width of the range of election timeouts, which may be zero
+    known: model of a configuration without randomized timeouts
+    edits:
+      - in: raft/Server
+        replace: context.drawBetween(RaftPurpose.ELECTION_TIMEOUT, electionMinNanos, electionMaxNanos));
+        by: >-
+          electionMinNanos + context.drawBetween(RaftPurpose.ELECTION_TIMEOUT, electionMinNanos, electionMaxNanos)
+          % (electionMaxNanos - electionMinNanos));
+  - name: window-of-one-more-message
+    fault: sends one message more than pipelineMessages allows
+    known: model of an off-by-one error in flow control
+    edits:
+      - in: raft/Progress
+        replace: '&& inFlight.messages() >= limits.pipelineMessages();'
+        by: '&& inFlight.messages() > limits.pipelineMessages();'
+  - name: majority-of-at-most-four
+    fault: commits with four copies in a cluster of eight or more
+    known: model of a counter that is too narrow
+    edits:
+      - in: raft/ReplicaCounts
+        replace: this.majority = voters.cardinality() / 2 + 1;
+        by: this.majority = Math.min(4, voters.cardinality() / 2 + 1);

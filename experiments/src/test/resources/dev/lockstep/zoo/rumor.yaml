@@ -37,3 +37,10 @@ mutants:
       - in: gossip/rumor/HotRumors
         replace: "tallies[position] = useful ? tallies[position] | 1 : tallies[position] + 2;"
         by: "tallies[position] |= 1;"
+  - name: only-node-picks-a-peer
+    fault: picks a peer although it is the only node
+    known: model of a cluster of one
+    edits:
+      - in: gossip/rumor/RumorNode
+        replace: if (options.fanOut() == 1 && cluster.replicas() > 1) {
+        by: if (options.fanOut() == 1) {

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.FailureDetection;
 import java.time.Duration;
@@ -59,8 +61,7 @@ public record RaftOptions(
         RequestOptions requests,
         List<Integer> witnesses,
         QuiescenceOptions quiescence,
-        GuardOptions guards)
-        implements FailureDetection.Options {
+        @AtEdges(Guarantees.SAFETY) GuardOptions guards) implements FailureDetection.Options {
 
     /** With fewer ticks, the minimum election timeout could expire between two heartbeats. */
     private static final int MIN_ELECTION_TICKS = 3;

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.node.Internal;
@@ -26,10 +28,7 @@ public record SnapshotOptions(
         long everyLogBytes,
         double timesLastSnapshot,
         long trailingEntries,
-        int chunkBytes,
-        boolean incremental,
-        int windowChunks,
-        long bytesPerSecond) {
+        @AtEdges(Guarantees.SAFETY) int chunkBytes, boolean incremental, int windowChunks, @AtEdges(Guarantees.SAFETY) long bytesPerSecond) {
 
     /** As many bytes as the window of log replication. */
     private static final int WINDOW_CHUNKS = 32;

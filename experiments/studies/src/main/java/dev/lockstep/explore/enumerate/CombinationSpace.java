@@ -63,7 +63,7 @@ final class CombinationSpace {
 
     CombinationSpace(ClusterGenerator generator) {
         clusters = IntStream.range(0, CLUSTERS)
-                .mapToObj(i -> new ShortRunGenerator(generator, new KeyedDraw(0, "explore", "cluster", i)))
+                .mapToObj(i -> ShortRunGenerator.ordinary(generator, new KeyedDraw(0, "explore", "cluster", i)))
                 .toList();
         Map<Key, Long> found = new LinkedHashMap<>();
         SortedMap<String, Map<Object, Long>> fields = new TreeMap<>();

@@ -80,8 +80,7 @@ final class ExploredChecks {
         this.linearizability = requested.linearizability()
                 || (!declined && !hasNoOperations && base.deployment().isLinearizable());
         this.clientsMayGiveUp = base.deployment().isLinearizable()
-                && (pins.hasTimeoutOf(base.options())
-                        || guarantee(base.deployment(), INSTANT).isEmpty());
+                && (pins.hasTimeoutOf(base.options()) || !hasBounds(base.deployment()));
         this.mayShareExecution = base.deployment().sharesExecutionOnlyUnchecked()
                 && !pins.has("checks.linearizability")
                 && (!requested.hasSetLinearizability() || StartingPoint.isFromName(base));
@@ -106,7 +105,12 @@ final class ExploredChecks {
         return requested.undecided() != null;
     }
 
-    /** Returns whether the user has limited the time without progress. */
+    /** Returns whether the user has requested no check that needs progress. */
+boolean mayOmitLiveness() {
+return !hasDeadline() && !mustBeDecided() && !checksLeaks() && !requested.checksApplication() && requested.synchronousHop() == null;
+}
+
+/** Returns whether the user has limited the time without progress. */
     boolean hasWatchdog() {
         return watchdog != null;
     }
@@ -150,7 +154,10 @@ final class ExploredChecks {
      * @param hop the bound on the duration of a hop after that time; empty if the network keeps losing messages
      */
     Plan plan(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
-        Plan plan = planOfProtocol(deployment, model, healed, hop);
+        if (ClusterGenerator.isSafetyOnly(model.scenario())) {
+return new Plan(safety(), Duration.ZERO);
+}
+Plan plan = planOfProtocol(deployment, model, healed, hop);
         return new Plan(
                 plan.checks().withApplicationChecksOf(requested),
                 Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(base, deployment)));
@@ -214,7 +221,7 @@ final class ExploredChecks {
         Deployment<?> deployment = cluster.deployment();
         List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
-        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients) {
+        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients || ClusterGenerator.isSafetyOnly(cluster)) {
             return quiet;
         }
         List<Ending> endings = new ArrayList<>(deployment.capabilities().isStateVisible() ? quiet : List.of());
@@ -264,19 +271,20 @@ final class ExploredChecks {
         if (ending == Ending.LOADED) {
             return new Plan(complete.checks().withLiveness(liveness), Comparators.max(complete.horizon(), within));
         }
-        Checks safety = new Checks(
-                true,
-                null,
-                null,
-                linearizability,
-                null,
-                null,
-                requested.nodeFailures(),
-                requested.restartFailedAfter());
+        
         // a stall may begin some time after the healing
         return new Plan(
-                safety.withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
-    }
+                safety().withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
+}
+
+private Checks safety() {
+return new Checks(true, null, null, linearizability, null, null, requested.nodeFailures(), requested.restartFailedAfter());
+}
+
+/** Returns whether the protocol computes a liveness or convergence bound for these options. */
+static boolean hasBounds(Deployment<?> deployment) {
+return guarantee(deployment, INSTANT).isPresent();
+}
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */
     private static Optional<Duration> guarantee(Deployment<?> deployment, Synchrony synchrony) {

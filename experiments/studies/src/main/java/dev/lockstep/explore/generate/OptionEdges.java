@@ -1,0 +1,120 @@
+package dev.lockstep.explore.generate;
+
+import com.google.common.math.LongMath;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.protocol.AtEdges.Guarantees;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Deployment;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Moves options to the edges of what validation accepts. An edge is found by bisection while the other options keep
+ * their values, so a rule that relates two options yields the edge of their ratio.
+ */
+final class OptionEdges {
+
+    /** The factor within which edges are searched. A greater one would make timers and tables too expensive. */
+    static final int REACH = 16;
+
+    /** The factor by which an option moves if it has no edge within reach. */
+    private static final int FAR = 4;
+
+    /** At most one option in this many moves in a run. */
+    private static final int OPTIONS_PER_MOVE = 3;
+
+    private static final double HALF = 0.5;
+
+    private final Deployment<?> start;
+    private final boolean hasBounds;
+    private Record options;
+
+    private OptionEdges(Deployment<?> start) {
+        this.start = start;
+        this.hasBounds = ExploredChecks.hasBounds(start);
+        this.options = start.options();
+    }
+
+    /** Returns the options of a deployment with a few at or near an edge, at which these guarantees still hold. */
+    static Record move(Deployment<?> deployment, Guarantees kept, Pins pins, KeyedDraw run) {
+        OptionEdges edges = new OptionEdges(deployment);
+        List<NumericOption> movable = new ArrayList<>(NumericOption.of(deployment.options()));
+        movable.removeIf(option -> edges.guarantees(option).compareTo(kept) < 0 || pins.fixes(option.name()));
+        long moves = 1 + run.below("moves", 1 + movable.size() / OPTIONS_PER_MOVE);
+        for (int i = 0; i < moves && !movable.isEmpty(); i++) {
+            KeyedDraw draw = new KeyedDraw(run.bits("edges"), "explore", "edge", i);
+            edges.move(movable.remove((int) draw.below("option", movable.size())), draw);
+        }
+        return edges.options;
+    }
+
+    private Guarantees guarantees(NumericOption option) {
+        return option.guarantees(hasBounds && option.isInteger() ? Guarantees.ALL : Guarantees.SAFETY);
+    }
+
+    private void move(NumericOption option, KeyedDraw draw) {
+        long from = option.stepsIn(options);
+        long edge = draw.happens("down", HALF) ? lowest(option, from, draw) : highest(option, from);
+        long inward = Long.signum(from - edge);
+        // values between the usual one and the edge are rarely multiples or powers of two
+        long between = edge + inward * draw.below("between", Math.abs(from - edge));
+        long to = draw.oneOf("place", List.of(edge, edge, edge, option.isInteger() ? edge + inward : edge, between));
+        if (to != from && accepts(option, to)) {
+            options = option.with(options, to);
+        }
+    }
+
+    private long lowest(NumericOption option, long from, KeyedDraw draw) {
+        if (from <= 0) {
+            return from;
+        }
+        // zero often disables a feature, whose least positive value is another edge
+        boolean isChecked = !accepts(option, -1);
+        if (isChecked && draw.happens("zero", HALF) && accepts(option, 0)) {
+            return 0;
+        }
+        long limit = Math.max(1, option.isDuration() ? from / REACH : 1);
+        if (!accepts(option, limit)) {
+            return lastAccepted(option, from, limit);
+        }
+        return isChecked && !option.isDuration() ? limit : unbounded(from, Math.max(1, from / FAR));
+    }
+
+    private long highest(NumericOption option, long from) {
+        // a count may be compared with the number of replicas
+        long least = option.isInteger() ? start.cluster().replicas() + 1 : 0;
+        long limit = Math.max(least, LongMath.saturatedMultiply(from, REACH));
+        return accepts(option, limit)
+                ? unbounded(from, Math.max(least, LongMath.saturatedMultiply(from, FAR)))
+                : lastAccepted(option, from, limit);
+    }
+
+    /** Where validation sets no limit, only a protocol that computes its bounds has stated what the value implies. */
+    private long unbounded(long from, long far) {
+        return hasBounds ? far : from;
+    }
+
+    private long lastAccepted(NumericOption option, long from, long limit) {
+        long accepted = from;
+        long rejected = limit;
+        while (Math.abs(rejected - accepted) > 1) {
+            long middle = LongMath.mean(accepted, rejected);
+            if (accepts(option, middle)) {
+                accepted = middle;
+            } else {
+                rejected = middle;
+            }
+        }
+        return accepted;
+    }
+
+    /** Returns whether a value is valid, and leaves the protocol's quorum and its claim of linearizability unchanged. */
+    private boolean accepts(NumericOption option, long steps) {
+        try {
+            Deployment<?> moved = start.with(option.with(options, steps), start.cluster());
+            return moved.quorum() == start.quorum() && moved.isLinearizable() == start.isLinearizable();
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+}
