@@ -33,6 +33,10 @@ final class Proposer {
      * waiting for a checkpoint, proposes null batches to reach it.
      */
     void propose(NodeContext context) {
+        if (replica.hasFlowControl && replica.isActivePrimary()) {
+            // a primary that was faulty may have caught up on forwarded batches that it does not remember assigning
+            lastAssigned = Math.max(lastAssigned, replica.executed);
+        }
         while (replica.isActivePrimary()
                 && !isWindowFull()
                 && (pool.hasNext() || lastAssigned < replica.incarnations.furthestPoint())) {

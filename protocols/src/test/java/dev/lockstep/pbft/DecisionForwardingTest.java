@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.pbft.OrderingMessage.Commit;
+import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 import dev.lockstep.pbft.TransferMessage.CommittedBatch;
 import dev.lockstep.pbft.TransferMessage.Status;
@@ -45,6 +46,18 @@ class DecisionForwardingTest {
 
         alone.receive(0, told(0, 1, first)).receive(1, told(1, 1, first));
         assertThat(alone.replica().executed).isEqualTo(2);
+    }
+
+    @Test
+    void aPrimaryProposesAfterTheBatchesThatWereForwardedToIt() {
+        ReplicaUnderTest primary = new ReplicaUnderTest(0, 4, READS_AT_ONCE);
+        primary.receive(1, told(1, 1, first)).receive(3, told(3, 1, first));
+
+        primary.receive(primary.client(), primary.put(2, "b"));
+
+        assertThat(primary.sentTo(1, PrePrepare.class))
+                .map(PrePrepare::sequence)
+                .containsExactly(2L);
     }
 
     @Test
