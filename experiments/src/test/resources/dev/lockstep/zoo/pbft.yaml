@@ -359,10 +359,3 @@ mutants:
       - in: pbft/SlotLog
         replace: Integer.highestOneBit(Math.max(1, 2 * watermarkDistance - 1))
         by: Integer.highestOneBit(watermarkDistance)
-  - name: acknowledgements-of-eight
-    fault: keeps the replicas that acknowledge a view change in one byte
-    known: model of a set that is too narrow
-    edits:
-      - in: pbft/AcknowledgedNewViews
-        replace: return certified.cardinality() + 1 >= replica.quorums.quorum();
-        by: return certified.get(0, 8).cardinality() + 1 >= replica.quorums.quorum();

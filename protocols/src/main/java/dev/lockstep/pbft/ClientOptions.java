@@ -1,10 +1,10 @@
 package dev.lockstep.pbft;
 
-import dev.lockstep.protocol.AtEdges;
-import dev.lockstep.protocol.AtEdges.Guarantees;
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -19,7 +19,11 @@ import java.time.Duration;
  * @param giveUpAfter the time after which a client abandons an operation, checked at each retry. The default, zero,
  *     means never
  */
-public record ClientOptions(int lanes, Duration retryTimeout, @AtEdges(Guarantees.NONE) int replyQuorum, Duration giveUpAfter) {
+public record ClientOptions(
+        int lanes,
+        Duration retryTimeout,
+        @AtEdges(Guarantees.NONE) int replyQuorum,
+        Duration giveUpAfter) {
 
     /** The defaults, under which clients behave as in the paper. */
     public static final ClientOptions DEFAULTS = new ClientOptions(

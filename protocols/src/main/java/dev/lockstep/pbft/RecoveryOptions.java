@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -9,7 +11,7 @@ import java.time.Duration;
  * @param period the watchdog period; zero, the default, disables recovery. Replicas ignore a recovery request that
  *     arrives less than half a period after the same replica's previous recovery
  */
-public record RecoveryOptions(Duration period) {
+public record RecoveryOptions(@AtEdges(Guarantees.SAFETY) Duration period) {
 
     /** Disables proactive recovery, so that a restarted replica trusts its disk. */
     public static final RecoveryOptions OFF = new RecoveryOptions(Duration.ZERO);

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -20,9 +22,9 @@ import java.time.Duration;
  */
 public record AdaptiveTimeoutOptions(
         boolean enabled,
-        Duration floor,
+        @AtEdges(Guarantees.SAFETY) Duration floor,
         double deviations,
-        double spread,
+        @AtEdges(Guarantees.SAFETY) double spread,
         double arrivalProbability,
         int minSamples,
         int maxSamples) {

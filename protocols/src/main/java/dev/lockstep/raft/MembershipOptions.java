@@ -1,8 +1,8 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
-import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 
 /**
@@ -18,7 +18,8 @@ import dev.lockstep.protocol.Cluster;
  * @param catchUpRounds the maximum number of rounds in which a new voter may catch up with the leader's log. The last
  *     round must take less than {@code electionTimeoutMin} (dissertation 4.2.1)
  */
-public record MembershipOptions(@AtEdges(Guarantees.SAFETY) int initialServers, Changes changes, boolean ownTermFirst, int catchUpRounds) {
+public record MembershipOptions(
+        @AtEdges(Guarantees.SAFETY) int initialServers, Changes changes, boolean ownTermFirst, int catchUpRounds) {
 
     /** The default options, which follow production systems. */
     public static final MembershipOptions DEFAULTS = new MembershipOptions(

@@ -1,8 +1,8 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
-import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.FailureDetection;
 import java.time.Duration;
 import java.util.List;
@@ -42,9 +42,10 @@ import org.jspecify.annotations.Nullable;
  * @param guards etcd's guards and limits. Default: none
  */
 public record RaftOptions(
-        Duration electionTimeoutMin,
-        Duration electionTimeoutMax,
-        Duration heartbeatInterval,
+        // elections may never end if these are close to each other (§5.6, §9.3)
+        @AtEdges(Guarantees.SAFETY) Duration electionTimeoutMin,
+        @AtEdges(Guarantees.SAFETY) Duration electionTimeoutMax,
+        @AtEdges(Guarantees.SAFETY) Duration heartbeatInterval,
         ElectionOptions elections,
         Persistence persistence,
         ReplicationOptions replication,
@@ -61,7 +62,8 @@ public record RaftOptions(
         RequestOptions requests,
         List<Integer> witnesses,
         QuiescenceOptions quiescence,
-        @AtEdges(Guarantees.SAFETY) GuardOptions guards) implements FailureDetection.Options {
+        @AtEdges(Guarantees.SAFETY) GuardOptions guards)
+        implements FailureDetection.Options {
 
     /** With fewer ticks, the minimum election timeout could expire between two heartbeats. */
     private static final int MIN_ELECTION_TICKS = 3;

@@ -1,10 +1,10 @@
 package dev.lockstep.raft;
 
-import dev.lockstep.protocol.AtEdges;
-import dev.lockstep.protocol.AtEdges.Guarantees;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -28,7 +28,10 @@ public record SnapshotOptions(
         long everyLogBytes,
         double timesLastSnapshot,
         long trailingEntries,
-        @AtEdges(Guarantees.SAFETY) int chunkBytes, boolean incremental, int windowChunks, @AtEdges(Guarantees.SAFETY) long bytesPerSecond) {
+        @AtEdges(Guarantees.SAFETY) int chunkBytes,
+        boolean incremental,
+        int windowChunks,
+        @AtEdges(Guarantees.SAFETY) long bytesPerSecond) {
 
     /** As many bytes as the window of log replication. */
     private static final int WINDOW_CHUNKS = 32;

@@ -10,8 +10,9 @@ import java.lang.annotation.Target;
  * States which guarantees hold for every valid value of an option, or of all options in a nested record. Exploration
  * moves numbers and durations to the edges of what validation accepts, and checks only these guarantees there.
  *
- * <p>An option without this annotation keeps {@link Guarantees#SAFETY}. An integer keeps {@link Guarantees#ALL} if the
- * protocol computes a {@link Protocol#livenessBound} or a {@link Protocol#convergenceBound} from its options.
+ * <p>An option without this annotation keeps {@link Guarantees#ALL} if the protocol computes a
+ * {@link Protocol#livenessBound} or a {@link Protocol#convergenceBound} from its options, and otherwise
+ * {@link Guarantees#SAFETY}. A duration keeps only safety while {@linkplain Protocol#clientsGiveUp clients give up}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

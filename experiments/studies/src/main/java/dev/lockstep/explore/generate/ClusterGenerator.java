@@ -1,11 +1,11 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
@@ -17,6 +17,7 @@ import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.OperationKinds;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,14 +37,13 @@ public final class ClusterGenerator {
     private static final int MAX_SMALL_SIZE = 5;
 
     /** The sizes of runs at an edge, besides the two smallest that the protocol accepts. */
-    private static final List<Integer> LARGE_SIZES = List.of(6, 8, 9, 10, 13);
+    private static final List<Integer> LARGE_SIZES = List.of(6, 8, 9, 10);
 
     /** The fraction of the runs that have a size or some options at an edge. */
     private static final double AT_EDGES = 0.3;
 
     /** The description of a run whose configuration has no guarantee of liveness. */
     private static final String SAFETY_ONLY = "at an edge of the valid configurations, where only safety is checked";
-
 
     /** Two round trips, plus an allowance for queueing. */
     private static final int HOPS_PER_TIMEOUT = 7;
@@ -64,8 +64,8 @@ public final class ClusterGenerator {
                 .checks(pins.has("checks.linearizability") ? base.checks() : checks.asWritten())
                 .build();
         this.idle = FaultSchedule.NONE
-.addTo(base.toBuilder())
-.description(isSafetyOnly(base) ? "" : base.description())
+                .addTo(base.toBuilder())
+                .description(isSafetyOnly(base) ? "" : base.description())
                 .pauses(null)
                 .workload(OperationKinds.IDLE)
                 .checks(Checks.none())
@@ -129,57 +129,60 @@ public final class ClusterGenerator {
     /** Returns a cluster of any size, without faults, load or checks. */
     Scenario any(KeyedDraw draw) {
         return sometimesAtEdges(draw, draw.oneOf("nodes", sizes(draw)));
-}
+    }
 
     /** Returns a size of a few replicas, most often the smallest that tolerates a fault. */
-Cluster smallSize(KeyedDraw draw) {
+    Cluster smallSize(KeyedDraw draw) {
         List<Cluster> sizes = sizes(draw);
         Cluster size = draw.oneOf("nodes", sizes);
         boolean isSmall = size.replicas() <= MAX_SMALL_SIZE * base.groups();
         return isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0);
-}
+    }
 
-/** Returns whether a generated cluster has a configuration for which the protocol guarantees no progress. */
-static boolean isSafetyOnly(Scenario cluster) {
-return cluster.description().equals(SAFETY_ONLY);
-}
+    /** Returns whether a generated cluster has a configuration for which the protocol guarantees no progress. */
+    static boolean isSafetyOnly(Scenario cluster) {
+        return cluster.description().equals(SAFETY_ONLY);
+    }
 
-/** Like {@link #cluster(KeyedDraw, Cluster)}, but some runs get an extreme size or extreme options. */
-Scenario sometimesAtEdges(KeyedDraw draw, Cluster usual) {
-if (!allowsEdges() || !draw.happens("edges", AT_EDGES)) {
-return cluster(draw, usual);
-}
-Cluster size = draw.happens("edge size", 0.3) ? edgeSize(draw, usual) : usual;
-Deployment<?> ordinary = cluster(draw, size).deployment();
-boolean isLive = ExploredChecks.hasBounds(ordinary) && draw.happens("live edges", 0.6);
-Record options = OptionEdges.move(ordinary, isLive ? Guarantees.ALL : Guarantees.SAFETY, pins, draw);
-if (options.equals(ordinary.options()) && size.equals(usual)) {
-return cluster(draw, usual);
-}
-Scenario moved = cluster(draw, size, options);
-return isLive ? moved : moved.toBuilder().description(SAFETY_ONLY).build();
-}
+    /** Like {@link #cluster(KeyedDraw, Cluster)}, but some runs get an extreme size or extreme options. */
+    Scenario sometimesAtEdges(KeyedDraw draw, Cluster usual) {
+        if (!allowsEdges() || !draw.happens("edges", AT_EDGES)) {
+            return cluster(draw, usual);
+        }
+        // a high fan-out would make a larger cluster too expensive
+        boolean isLarge = usual.replicas() > Collections.max(LARGE_SIZES) * base.groups();
+        Cluster size = isLarge || draw.happens("edge size", 0.3) ? edgeSize(draw, usual) : usual;
+        Deployment<?> ordinary = cluster(draw, size).deployment();
+        boolean isLive = ExploredChecks.hasBounds(ordinary) && draw.happens("live edges", 0.7);
+        Record options = OptionEdges.move(ordinary, isLive ? Guarantees.ALL : Guarantees.SAFETY, pins, draw);
+        if (options.equals(ordinary.options()) && size.equals(usual)) {
+            return cluster(draw, usual);
+        }
+        Scenario moved = cluster(draw, size, options);
+        return isLive ? moved : moved.toBuilder().description(SAFETY_ONLY).build();
+    }
 
-/**
-* The user's deadlines, overrides and controllers were written for ordinary configurations. Servers and hosted
-* libraries validate their settings only when they start.
-*/
-private boolean allowsEdges() {
-Deployment<?> deployment = base.deployment();
-return checks.mayOmitLiveness()
-&& !pins.has("checks") && !pins.has("description")
-&& base.overrides() == null
-&& base.controllers() == null
-&& !deployment.capabilities().isDefinedByOptions()
-&& deployment.protocol().simulationCost() <= 1;
-}
+    /**
+     * The user's deadlines, overrides and controllers were written for ordinary configurations. Servers and hosted
+     * libraries validate their settings only when they start.
+     */
+    private boolean allowsEdges() {
+        Deployment<?> deployment = base.deployment();
+        return checks.mayOmitLiveness()
+                && !pins.has("checks")
+                && !pins.has("description")
+                && base.overrides() == null
+                && base.controllers() == null
+                && !deployment.capabilities().isDefinedByOptions()
+                && deployment.protocol().simulationCost() <= 1;
+    }
 
-private Cluster edgeSize(KeyedDraw draw, Cluster usual) {
-int fewest = base.deployment().protocol().fewestReplicas();
-List<Integer> replicas = draw.happens("fewest", 0.6) ? List.of(fewest, fewest + 1) : LARGE_SIZES;
-List<Cluster> allowed = allowed(replicas, draw.oneOf("edge clients", List.of(1, 3, 9)));
-return allowed.isEmpty() ? usual : draw.oneOf("edge nodes", allowed);
-}
+    private Cluster edgeSize(KeyedDraw draw, Cluster usual) {
+        int fewest = base.deployment().protocol().fewestReplicas();
+        List<Integer> replicas = draw.happens("fewest", 0.6) ? List.of(fewest, fewest + 1) : LARGE_SIZES;
+        List<Cluster> allowed = allowed(replicas, draw.oneOf("edge clients", List.of(1, 3, 9)));
+        return allowed.isEmpty() ? usual : draw.oneOf("edge nodes", allowed);
+    }
 
     /**
      * Generates the options, network and replica settings of a run. Keeps the user's timeouts if any is pinned or if
@@ -234,16 +237,16 @@ return allowed.isEmpty() ? usual : draw.oneOf("edge nodes", allowed);
 
     /** Returns the possible sizes in ascending order, each repeated in proportion to its weight. */
     private List<Cluster> sizes(KeyedDraw draw) {
-List<Cluster> allowed = allowed(base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES, draw.oneOf("clients", List.of(1, 2, 4)));
-return allowed.isEmpty() ? List.of(base.cluster()) : allowed;
-}
+        List<Cluster> allowed = allowed(
+                base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES,
+                draw.oneOf("clients", List.of(1, 2, 4)));
+        return allowed.isEmpty() ? List.of(base.cluster()) : allowed;
+    }
 
-/** Returns the valid clusters with these numbers of replicas and clients in each group, or with the pinned ones. */
-private List<Cluster> allowed(List<Integer> sizes, int clientsPerGroup) {
-int groups = base.groups();
-        int clients = pins.has("clients") || base.clients() == 0
-                ? base.clients()
-                : groups * clientsPerGroup;
+    /** Returns the valid clusters with these numbers of replicas and clients in each group, or with the pinned ones. */
+    private List<Cluster> allowed(List<Integer> sizes, int clientsPerGroup) {
+        int groups = base.groups();
+        int clients = pins.has("clients") || base.clients() == 0 ? base.clients() : groups * clientsPerGroup;
         // only a server's own configuration could say whether an additional node votes
         boolean namesVoters = base.deployment().capabilities().isDefinedByOptions()
                 && base.deployment().newQuorum().rule() != null;

@@ -106,11 +106,15 @@ final class ExploredChecks {
     }
 
     /** Returns whether the user has requested no check that needs progress. */
-boolean mayOmitLiveness() {
-return !hasDeadline() && !mustBeDecided() && !checksLeaks() && !requested.checksApplication() && requested.synchronousHop() == null;
-}
+    boolean mayOmitLiveness() {
+        return !hasDeadline()
+                && !mustBeDecided()
+                && !checksLeaks()
+                && !requested.checksApplication()
+                && requested.synchronousHop() == null;
+    }
 
-/** Returns whether the user has limited the time without progress. */
+    /** Returns whether the user has limited the time without progress. */
     boolean hasWatchdog() {
         return watchdog != null;
     }
@@ -155,9 +159,9 @@ return !hasDeadline() && !mustBeDecided() && !checksLeaks() && !requested.checks
      */
     Plan plan(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
         if (ClusterGenerator.isSafetyOnly(model.scenario())) {
-return new Plan(safety(), Duration.ZERO);
-}
-Plan plan = planOfProtocol(deployment, model, healed, hop);
+            return new Plan(safety(), Duration.ZERO);
+        }
+        Plan plan = planOfProtocol(deployment, model, healed, hop);
         return new Plan(
                 plan.checks().withApplicationChecksOf(requested),
                 Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(base, deployment)));
@@ -221,7 +225,11 @@ Plan plan = planOfProtocol(deployment, model, healed, hop);
         Deployment<?> deployment = cluster.deployment();
         List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
-        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients || ClusterGenerator.isSafetyOnly(cluster)) {
+        if (endsQuietly
+                || checksLeaks()
+                || cluster.clients() == 0
+                || !servesClients
+                || ClusterGenerator.isSafetyOnly(cluster)) {
             return quiet;
         }
         List<Ending> endings = new ArrayList<>(deployment.capabilities().isStateVisible() ? quiet : List.of());
@@ -271,20 +279,28 @@ Plan plan = planOfProtocol(deployment, model, healed, hop);
         if (ending == Ending.LOADED) {
             return new Plan(complete.checks().withLiveness(liveness), Comparators.max(complete.horizon(), within));
         }
-        
+
         // a stall may begin some time after the healing
         return new Plan(
                 safety().withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
-}
+    }
 
-private Checks safety() {
-return new Checks(true, null, null, linearizability, null, null, requested.nodeFailures(), requested.restartFailedAfter());
-}
+    private Checks safety() {
+        return new Checks(
+                true,
+                null,
+                null,
+                linearizability,
+                null,
+                null,
+                requested.nodeFailures(),
+                requested.restartFailedAfter());
+    }
 
-/** Returns whether the protocol computes a liveness or convergence bound for these options. */
-static boolean hasBounds(Deployment<?> deployment) {
-return guarantee(deployment, INSTANT).isPresent();
-}
+    /** Returns whether the protocol computes a liveness or convergence bound for these options. */
+    static boolean hasBounds(Deployment<?> deployment) {
+        return guarantee(deployment, INSTANT).isPresent();
+    }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */
     private static Optional<Duration> guarantee(Deployment<?> deployment, Synchrony synchrony) {

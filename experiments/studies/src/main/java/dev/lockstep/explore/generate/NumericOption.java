@@ -1,7 +1,8 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.node.RecordClass;
+import com.google.common.primitives.Ints;
 import dev.lockstep.data.RecordCopy;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.lang.reflect.RecordComponent;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import com.google.common.primitives.Ints;
 import java.util.stream.Collectors;
 
 /**

@@ -15,7 +15,7 @@ import java.util.List;
 final class OptionEdges {
 
     /** The factor within which edges are searched. A greater one would make timers and tables too expensive. */
-    static final int REACH = 16;
+    private static final int REACH = 16;
 
     /** The factor by which an option moves if it has no edge within reach. */
     private static final int FAR = 4;
@@ -43,13 +43,21 @@ final class OptionEdges {
         long moves = 1 + run.below("moves", 1 + movable.size() / OPTIONS_PER_MOVE);
         for (int i = 0; i < moves && !movable.isEmpty(); i++) {
             KeyedDraw draw = new KeyedDraw(run.bits("edges"), "explore", "edge", i);
-            edges.move(movable.remove((int) draw.below("option", movable.size())), draw);
+            // a run without liveness checks first moves an option that no other run can move
+            List<NumericOption> preferred = movable.stream()
+                    .filter(other -> edges.guarantees(other) == kept)
+                    .toList();
+            NumericOption option = draw.oneOf("option", i == 0 && !preferred.isEmpty() ? preferred : movable);
+            movable.remove(option);
+            edges.move(option, draw);
         }
         return edges.options;
     }
 
     private Guarantees guarantees(NumericOption option) {
-        return option.guarantees(hasBounds && option.isInteger() ? Guarantees.ALL : Guarantees.SAFETY);
+        // a client's timeout has to outlast the others, which validation does not require
+        boolean isLive = hasBounds && !(option.isDuration() && start.clientsGiveUp());
+        return option.guarantees(isLive ? Guarantees.ALL : Guarantees.SAFETY);
     }
 
     private void move(NumericOption option, KeyedDraw draw) {
@@ -82,7 +90,7 @@ final class OptionEdges {
 
     private long highest(NumericOption option, long from) {
         // a count may be compared with the number of replicas
-        long least = option.isInteger() ? start.cluster().replicas() + 1 : 0;
+        long least = option.isInteger() ? Math.min(start.cluster().replicas() + 1, REACH) : 0;
         long limit = Math.max(least, LongMath.saturatedMultiply(from, REACH));
         return accepts(option, limit)
                 ? unbounded(from, Math.max(least, LongMath.saturatedMultiply(from, FAR)))

@@ -42,17 +42,17 @@ public final class ShortRunGenerator {
 
     /** Samples a cluster. */
     public ShortRunGenerator(ClusterGenerator clusters, KeyedDraw draw) {
-this(clusters, draw, clusters.sometimesAtEdges(draw, clusters.smallSize(draw)));
-}
+        this(clusters, draw, clusters.sometimesAtEdges(draw, clusters.smallSize(draw)));
+    }
 
-/** Samples a cluster that is not at an edge, so that every guarantee of the protocol is checked. */
-public static ShortRunGenerator ordinary(ClusterGenerator clusters, KeyedDraw draw) {
-return new ShortRunGenerator(clusters, draw, clusters.cluster(draw, clusters.smallSize(draw)));
-}
+    /** Samples a cluster that is not at an edge, so that every guarantee of the protocol is checked. */
+    public static ShortRunGenerator ordinary(ClusterGenerator clusters, KeyedDraw draw) {
+        return new ShortRunGenerator(clusters, draw, clusters.cluster(draw, clusters.smallSize(draw)));
+    }
 
-private ShortRunGenerator(ClusterGenerator clusters, KeyedDraw draw, Scenario cluster) {
-this.clusters = clusters;
-this.cluster = cluster;
+    private ShortRunGenerator(ClusterGenerator clusters, KeyedDraw draw, Scenario cluster) {
+        this.clusters = clusters;
+        this.cluster = cluster;
         this.model = new FaultModel(cluster);
         this.focus = FocusGroup.of(draw, cluster);
         this.catalog = clusters.catalogs().of(cluster);

@@ -52,10 +52,10 @@ final class WorkloadGenerator {
 
     private static final int MANY_KEYS = 1_000;
 
-/** The larger size does not fit in 16 bits. */
-private static final List<Integer> LARGE_VALUE_BYTES = List.of(5_000, 70_000);
+    /** The larger size does not fit in 16 bits. */
+    private static final List<Integer> LARGE_VALUE_BYTES = List.of(5_000, 70_000);
 
-private final KeyedDraw draw;
+    private final KeyedDraw draw;
     private final Scenario cluster;
     private final Environment environment;
     private final FaultTiming times;
@@ -211,14 +211,16 @@ private final KeyedDraw draw;
 
     /** Returns a mix with this many keys per group, and values of about this size. */
     OperationMix operations(int keys, double readFraction, int bytes) {
-// the liveness bounds do not allow for the time to transfer a large state
-if (ClusterGenerator.isSafetyOnly(cluster) && draw.happens("large state", 0.2)) {
-return draw.happens("many keys", 0.5) ? mix(MANY_KEYS, readFraction, bytes) : mix(1, readFraction, draw.oneOf("large values", LARGE_VALUE_BYTES));
-}
-return mix(keys, readFraction, bytes);
-}
+        // the liveness bounds do not allow for the time to transfer a large state
+        if (ClusterGenerator.isSafetyOnly(cluster) && draw.happens("large state", 0.2)) {
+            return draw.happens("many keys", 0.5)
+                    ? mix(MANY_KEYS, readFraction, bytes)
+                    : mix(1, readFraction, draw.oneOf("large values", LARGE_VALUE_BYTES));
+        }
+        return mix(keys, readFraction, bytes);
+    }
 
-private OperationMix mix(int keys, double readFraction, int bytes) {
+    private OperationMix mix(int keys, double readFraction, int bytes) {
         KeyChoice choice = draw.mostly(
                 "key choice", KeyChoice.UNIFORM, List.of(KeyChoice.ZIPFIAN, KeyChoice.HOTSPOT, KeyChoice.LATEST));
         WriteMix writes = draw.oneOf(

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Options, faults or scenario fields that exploration never generates, with the reason. {@link #ALL} is the complete
- * list; a test fails if an entry is missing or stale.
+ * list; a test fails if an entry is missing or stale. Excluded numbers may still occur in runs at the {@link OptionEdges}.
  *
  * @param protocols the built-in protocols whose options are excluded; empty for faults and scenario fields
  * @param items paths such as {@code options.reads.mode}, which include everything below them, or paths with one value,

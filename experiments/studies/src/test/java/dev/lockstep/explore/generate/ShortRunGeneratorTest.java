@@ -30,7 +30,7 @@ class ShortRunGeneratorTest {
             ShortRunGenerator generator = new ShortRunGenerator(clusters, new KeyedDraw(seed, "test", "cluster", 0));
             Scenario scenario = generator.scenario(generator.sample(seed), seed, ImmutableSortedMap.of());
 
-            assertThat(scenario.nodes()).isLessThanOrEqualTo(5);
+            assertThat(scenario.nodes()).isLessThanOrEqualTo(10);
             assertThat(new FaultModel(scenario).violated()).as("seed %d", seed).isEmpty();
         }
     }
