@@ -4,6 +4,8 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
  * @param clients the concurrency, retransmission and reply quorum of clients
  * @param recovery the proactive recovery settings; off by default
  */
+@AtEdges(Guarantees.ALL)
 public record PbftOptions(
         int f,
         BatchingOptions batching,

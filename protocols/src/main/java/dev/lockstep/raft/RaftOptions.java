@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param quiescence whether an idle group stops its heartbeats and timers. Default: disabled
  * @param guards etcd's guards and limits. Default: none
  */
+@AtEdges(Guarantees.ALL)
 public record RaftOptions(
         // elections may never end if these are close to each other (§5.6, §9.3)
         @AtEdges(Guarantees.SAFETY) Duration electionTimeoutMin,

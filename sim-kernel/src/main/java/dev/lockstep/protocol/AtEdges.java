@@ -10,13 +10,12 @@ import java.lang.annotation.Target;
  * States which guarantees hold for every valid value of an option, or of all options in a nested record. Exploration
  * moves numbers and durations to the edges of what validation accepts, and checks only these guarantees there.
  *
- * <p>An option without this annotation keeps {@link Guarantees#ALL} if the protocol computes a
- * {@link Protocol#livenessBound} or a {@link Protocol#convergenceBound} from its options, and otherwise
- * {@link Guarantees#SAFETY}. A duration keeps only safety while {@linkplain Protocol#clientsGiveUp clients give up}.
+ * <p>On the options record itself, it sets the default for all options, which is otherwise {@link Guarantees#SAFETY}.
+ * A duration keeps only safety while {@linkplain Protocol#clientsGiveUp clients give up}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.TYPE, ElementType.RECORD_COMPONENT})
 public @interface AtEdges {
 
     /** Returns the guarantees that hold. */

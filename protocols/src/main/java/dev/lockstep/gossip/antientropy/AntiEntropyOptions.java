@@ -4,6 +4,8 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
 import dev.lockstep.gossip.Peers;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 
@@ -21,6 +23,7 @@ import java.time.Duration;
  * @param answerTimeout how long a client waits for a response before the operation times out; positive
  * @param seeding the initial contents of the map
  */
+@AtEdges(Guarantees.ALL)
 public record AntiEntropyOptions(
         Direction direction,
         Duration period,

@@ -4,6 +4,8 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
 import dev.lockstep.gossip.Generations;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -22,6 +24,7 @@ import java.time.Duration;
  * @param joinWindow the interval over which the nodes' initial joins are staggered, in id order; not negative
  * @param retryTimeout how long a client waits for an acknowledgment before it publishes to another node; positive
  */
+@AtEdges(Guarantees.ALL)
 public record BroadcastOptions(
         Dissemination dissemination,
         int fanOut,

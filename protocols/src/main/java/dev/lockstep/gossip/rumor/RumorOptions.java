@@ -5,6 +5,8 @@ import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
 import dev.lockstep.gossip.Generations;
 import dev.lockstep.gossip.Peers;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 
@@ -29,6 +31,7 @@ import java.time.Duration;
  * @param seeding the rumors that exist at the start of the run
  * @param retryTimeout how long a client waits for an acknowledgment before it publishes to another node; positive
  */
+@AtEdges(Guarantees.ALL)
 public record RumorOptions(
         Exchange exchange,
         Response response,

@@ -5,6 +5,8 @@ import static dev.lockstep.protocol.OptionChecks.requireNotNegative;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 
@@ -30,6 +32,7 @@ import java.time.Duration;
  * @param gossip dedicated gossip messages, sent in addition to piggybacking
  * @param extensions additional mechanisms from memberlist and Serf
  */
+@AtEdges(Guarantees.ALL)
 public record SwimOptions(
         Duration period,
         Duration pingTimeout,

@@ -153,7 +153,7 @@ public final class ClusterGenerator {
         boolean isLarge = usual.replicas() > Collections.max(LARGE_SIZES) * base.groups();
         Cluster size = isLarge || draw.happens("edge size", 0.3) ? edgeSize(draw, usual) : usual;
         Deployment<?> ordinary = cluster(draw, size).deployment();
-        boolean isLive = ExploredChecks.hasBounds(ordinary) && draw.happens("live edges", 0.7);
+        boolean isLive = OptionEdges.declared(ordinary) == Guarantees.ALL && draw.happens("live edges", 0.7);
         Record options = OptionEdges.move(ordinary, isLive ? Guarantees.ALL : Guarantees.SAFETY, pins, draw);
         if (options.equals(ordinary.options()) && size.equals(usual)) {
             return cluster(draw, usual);

@@ -80,7 +80,8 @@ final class ExploredChecks {
         this.linearizability = requested.linearizability()
                 || (!declined && !hasNoOperations && base.deployment().isLinearizable());
         this.clientsMayGiveUp = base.deployment().isLinearizable()
-                && (pins.hasTimeoutOf(base.options()) || !hasBounds(base.deployment()));
+                && (pins.hasTimeoutOf(base.options())
+                        || guarantee(base.deployment(), INSTANT).isEmpty());
         this.mayShareExecution = base.deployment().sharesExecutionOnlyUnchecked()
                 && !pins.has("checks.linearizability")
                 && (!requested.hasSetLinearizability() || StartingPoint.isFromName(base));
@@ -295,11 +296,6 @@ final class ExploredChecks {
                 null,
                 requested.nodeFailures(),
                 requested.restartFailedAfter());
-    }
-
-    /** Returns whether the protocol computes a liveness or convergence bound for these options. */
-    static boolean hasBounds(Deployment<?> deployment) {
-        return guarantee(deployment, INSTANT).isPresent();
     }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */

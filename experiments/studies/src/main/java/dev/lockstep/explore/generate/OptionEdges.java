@@ -1,7 +1,9 @@
 package dev.lockstep.explore.generate;
 
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
@@ -26,12 +28,12 @@ final class OptionEdges {
     private static final double HALF = 0.5;
 
     private final Deployment<?> start;
-    private final boolean hasBounds;
+    private final Guarantees declared;
     private Record options;
 
     private OptionEdges(Deployment<?> start) {
         this.start = start;
-        this.hasBounds = ExploredChecks.hasBounds(start);
+        this.declared = declared(start);
         this.options = start.options();
     }
 
@@ -54,10 +56,16 @@ final class OptionEdges {
         return edges.options;
     }
 
+    /** Returns the guarantees that a protocol declares for its options as a whole. */
+    static Guarantees declared(Deployment<?> deployment) {
+        AtEdges annotation = deployment.options().getClass().getAnnotation(AtEdges.class);
+        return annotation == null ? Guarantees.SAFETY : annotation.value();
+    }
+
     private Guarantees guarantees(NumericOption option) {
         // a client's timeout has to outlast the others, which validation does not require
-        boolean isLive = hasBounds && !(option.isDuration() && start.clientsGiveUp());
-        return option.guarantees(isLive ? Guarantees.ALL : Guarantees.SAFETY);
+        boolean mayTimeOut = option.isDuration() && start.clientsGiveUp();
+        return Comparators.min(option.guarantees(declared), mayTimeOut ? Guarantees.SAFETY : Guarantees.ALL);
     }
 
     private void move(NumericOption option, KeyedDraw draw) {
@@ -97,9 +105,9 @@ final class OptionEdges {
                 : lastAccepted(option, from, limit);
     }
 
-    /** Where validation sets no limit, only a protocol that computes its bounds has stated what the value implies. */
+    /** Where validation sets no limit, a value may be unsafe unless the protocol declares otherwise. */
     private long unbounded(long from, long far) {
-        return hasBounds ? far : from;
+        return declared == Guarantees.ALL ? far : from;
     }
 
     private long lastAccepted(NumericOption option, long from, long limit) {
