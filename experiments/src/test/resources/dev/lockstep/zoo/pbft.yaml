@@ -352,3 +352,10 @@ mutants:
       - in: pbft/CertificateRule
         replace: '&& message.digest() == stable.digest()'
         by: '&& true'
+  - name: ring-rounded-down
+    fault: has too few slots for a watermark distance that is not a power of two
+    known: model of OSDI'99 §4.3
+    edits:
+      - in: pbft/SlotLog
+        replace: Integer.highestOneBit(Math.max(1, 2 * watermarkDistance - 1))
+        by: Integer.highestOneBit(watermarkDistance)

@@ -1,6 +1,8 @@
 package dev.lockstep.raft;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.FailureDetection;
 import java.time.Duration;
 import java.util.List;
@@ -39,10 +41,12 @@ import org.jspecify.annotations.Nullable;
  * @param quiescence whether an idle group stops its heartbeats and timers. Default: disabled
  * @param guards etcd's guards and limits. Default: none
  */
+@AtEdges(Guarantees.ALL)
 public record RaftOptions(
-        Duration electionTimeoutMin,
-        Duration electionTimeoutMax,
-        Duration heartbeatInterval,
+        // elections may never end if these are close to each other (§5.6, §9.3)
+        @AtEdges(Guarantees.SAFETY) Duration electionTimeoutMin,
+        @AtEdges(Guarantees.SAFETY) Duration electionTimeoutMax,
+        @AtEdges(Guarantees.SAFETY) Duration heartbeatInterval,
         ElectionOptions elections,
         Persistence persistence,
         ReplicationOptions replication,
@@ -59,7 +63,7 @@ public record RaftOptions(
         RequestOptions requests,
         List<Integer> witnesses,
         QuiescenceOptions quiescence,
-        GuardOptions guards)
+        @AtEdges(Guarantees.SAFETY) GuardOptions guards)
         implements FailureDetection.Options {
 
     /** With fewer ticks, the minimum election timeout could expire between two heartbeats. */

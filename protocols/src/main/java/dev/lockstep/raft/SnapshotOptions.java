@@ -3,6 +3,8 @@ package dev.lockstep.raft;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.AtEdges;
+import dev.lockstep.protocol.AtEdges.Guarantees;
 import java.time.Duration;
 
 /**
@@ -26,10 +28,10 @@ public record SnapshotOptions(
         long everyLogBytes,
         double timesLastSnapshot,
         long trailingEntries,
-        int chunkBytes,
+        @AtEdges(Guarantees.SAFETY) int chunkBytes,
         boolean incremental,
         int windowChunks,
-        long bytesPerSecond) {
+        @AtEdges(Guarantees.SAFETY) long bytesPerSecond) {
 
     /** As many bytes as the window of log replication. */
     private static final int WINDOW_CHUNKS = 32;

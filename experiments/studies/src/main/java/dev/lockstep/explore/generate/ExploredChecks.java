@@ -106,6 +106,15 @@ final class ExploredChecks {
         return requested.undecided() != null;
     }
 
+    /** Returns whether the user has requested no check that needs progress. */
+    boolean mayOmitLiveness() {
+        return !hasDeadline()
+                && !mustBeDecided()
+                && !checksLeaks()
+                && !requested.checksApplication()
+                && requested.synchronousHop() == null;
+    }
+
     /** Returns whether the user has limited the time without progress. */
     boolean hasWatchdog() {
         return watchdog != null;
@@ -162,6 +171,9 @@ final class ExploredChecks {
      * @param hop the bound on the duration of a hop after that time; empty if the network keeps losing messages
      */
     Plan plan(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
+        if (ClusterGenerator.isSafetyOnly(model.scenario())) {
+            return new Plan(safety(), Duration.ZERO);
+        }
         Plan plan = planOfProtocol(deployment, model, healed, hop);
         return new Plan(
                 plan.checks().withApplicationChecksOf(requested),
@@ -226,7 +238,11 @@ final class ExploredChecks {
         Deployment<?> deployment = cluster.deployment();
         List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
-        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients) {
+        if (endsQuietly
+                || checksLeaks()
+                || cluster.clients() == 0
+                || !servesClients
+                || ClusterGenerator.isSafetyOnly(cluster)) {
             return quiet;
         }
         List<Ending> endings = new ArrayList<>(deployment.capabilities().isStateVisible() ? quiet : List.of());
@@ -276,7 +292,14 @@ final class ExploredChecks {
         if (ending == Ending.LOADED) {
             return new Plan(complete.checks().withLiveness(liveness), Comparators.max(complete.horizon(), within));
         }
-        Checks safety = new Checks(
+
+        // a stall may begin some time after the healing
+        return new Plan(
+                safety().withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
+    }
+
+    private Checks safety() {
+        return new Checks(
                 true,
                 null,
                 null,
@@ -285,9 +308,6 @@ final class ExploredChecks {
                 null,
                 requested.nodeFailures(),
                 requested.restartFailedAfter());
-        // a stall may begin some time after the healing
-        return new Plan(
-                safety.withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
     }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */
