@@ -1,5 +1,7 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.node.FileListener;
+import java.util.function.IntFunction;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
@@ -54,6 +56,7 @@ final class Callback implements NodeContext, StorageHost {
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
     private @Nullable TriggerPoints points;
+private IntFunction<@Nullable FileListener> fileListeners = id -> null;
 
     private int node = NO_NODE;
     private long startNanos;
@@ -83,8 +86,9 @@ final class Callback implements NodeContext, StorageHost {
     }
 
     void reportTo(TriggerPoints points) {
-        this.points = points;
-    }
+        this.points = points; }
+
+void listenToFiles(IntFunction<@Nullable FileListener> listeners) { fileListeners = listeners; }
 
     void ensureNodes(int count) {
         drawSlots.ensureNodes(count);
@@ -344,8 +348,9 @@ final class Callback implements NodeContext, StorageHost {
             return OptionalLong.of(DrawKeys.nodeDraw(seed, node, purpose, 0));
         }
 
-        @Override
-        public boolean toleratesExit() {
+        @Override public @Nullable FileListener fileListener() { return fileListeners.apply(node); }
+
+@Override public boolean toleratesExit() {
             return toleratesExit;
         }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.node.FileListener;
+import java.util.function.IntFunction;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -122,7 +124,10 @@ public final class SimulationHooks {
         loop.all().forEach(partition -> partition.callback.onSometimes(listener));
     }
 
-    // Inspecting the run
+    /** Gives the guests that start from now on a listener for their files, by node. */
+public void listenToFiles(IntFunction<@Nullable FileListener> listeners) { loop.all().forEach(partition -> partition.callback.listenToFiles(listeners)); }
+
+// Inspecting the run
 
     /** Returns a node's storage, whether the node is up or down. */
     public Storage storage(int node) {

@@ -1,5 +1,6 @@
 package dev.lockstep.node;
 
+import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
 
 /** Forwards every call to other services. Subclasses override the calls that they intercept. */
@@ -48,8 +49,9 @@ public abstract class ForwardingHostServices implements HostServices {
         return delegate().congestionControl();
     }
 
-    @Override
-    public int runtimeRevision() {
+    @Override public @Nullable FileListener fileListener() { return delegate().fileListener(); }
+
+@Override public int runtimeRevision() {
         return delegate().runtimeRevision();
     }
 

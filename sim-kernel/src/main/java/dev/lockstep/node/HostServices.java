@@ -1,5 +1,6 @@
 package dev.lockstep.node;
 
+import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
 
 /**
@@ -48,7 +49,10 @@ public interface HostServices {
         return false;
     }
 
-    /** Returns the {@link RuntimeRevision} of this run. */
+    /** Returns the listener for this node's files, which only a run that explains a failure has. */
+default @Nullable FileListener fileListener() { return null; }
+
+/** Returns the {@link RuntimeRevision} of this run. */
     default int runtimeRevision() {
         return RuntimeRevision.LATEST;
     }

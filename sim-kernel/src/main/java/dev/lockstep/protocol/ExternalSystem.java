@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -113,5 +114,8 @@ public interface ExternalSystem<O extends Record> {
         int server();
 
         String key();
+
+/** Returns null if the key is absent. */
+@Nullable Value value();
     }
 }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of the nodes' state during some events of a run. A {@link StateRecorder} fills it. */
+/** The changes of the nodes' state during some events of a run. A {@link StateRecorder} fills it, unless the nodes are whole servers. */
 public final class StateHistory {
 
     /** The parts of a node's state. */
@@ -160,12 +160,13 @@ public final class StateHistory {
         return size;
     }
 
-    void addEvent(long event) {
+/** Begins the writes of an event that follows all others. */
+    public void addEvent(long event) {
         events.putIfAbsent(event, new ArrayList<>(0));
     }
 
     /** Adds a write to the last event, unless it changes nothing. */
-    void add(int node, Section section, String path, @Nullable String text, boolean isExact, int tags) {
+    public void add(int node, Section section, String path, @Nullable String text, boolean isExact, int tags) {
         Key key = new Key(node, section, path);
         Variable variable = variables.get(key);
         if (Objects.equals(text, variable == null ? null : variable.textAt(Long.MAX_VALUE))) {

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import com.google.common.collect.Sets;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.trace.Dispatch;
@@ -15,7 +16,8 @@ import java.util.function.ToIntFunction;
 /**
  * The causal slice and the state of the nodes, serialized for the page's script. Events are identified by their numbers.
  *
- * @param focus the event that the page opens on
+ * @param focus the event of the violation, or the first of the slice
+ * @param decisive the decisive event of a failure of whole servers, on which the page then opens; otherwise 0
  * @param slice the events of the causal slice, most relevant first
  * @param recorded the events after which the state is known
  * @param notes the protocol events of each recorded event
@@ -23,7 +25,7 @@ import java.util.function.ToIntFunction;
  * @param strings the paths and values that the variables refer to
  */
 record DiagramState(
-        long focus,
+        long focus, long decisive,
         List<Long> slice,
         List<Origin> origins,
         List<Integer> nodes,
@@ -63,7 +65,7 @@ record DiagramState(
                 .map(variable -> variable(variable, strings))
                 .toList();
         return new DiagramState(
-                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(),
+                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(), recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
                 flow.origins().stream()
                         .map(origin -> new Origin(
@@ -84,10 +86,12 @@ record DiagramState(
     private static Map<Long, List<String>> notes(
             Recording recording, Set<Long> events, DataFlowText text, StateHistory state) {
         Map<Long, List<String>> notes = new TreeMap<>();
+List<Sentence> timeline = recording.timeline().isPresent() ? recording.trace().sentences() : List.of();
         for (long number : events) {
             Dispatch event = recording.graph().event(number);
             List<String> clauses = new ArrayList<>();
-            if (event != null) {
+timeline.stream().filter(sentence -> sentence.event() == number).forEach(sentence -> clauses.add(ContentText.truncated(sentence.text(), ContentText.MAX_LENGTH)));
+if (event != null && clauses.isEmpty()) {
                 clauses.addAll(text.emitted(event));
                 clauses.addAll(text.notRestored(event));
             }

@@ -124,7 +124,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent payload) {
         if (payload instanceof LogLine line) {
-            log.add(timeNanos, node, line, !isStopped);
+            log.add(event, timeNanos, node, line, !isStopped);
             return;
         }
         // the kernel announces a start just before it counts that event

@@ -1,5 +1,9 @@
 package dev.lockstep.story;
 
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.scenario.Capabilities;
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -64,7 +68,9 @@ public final class Recording {
     private final Supplier<EventGraph> graph = Suppliers.memoize(() -> new EventGraph(recorder()));
     private final Supplier<IndexEvents> indexEvents = Suppliers.memoize(() -> new IndexEvents(this, scope().indexes()));
     private final Supplier<Story> trace =
-            Suppliers.memoize(() -> CausalTraceBuilder.of(this).build(Story.USUAL_SENTENCES));
+            Suppliers.memoize(() -> build(usualSentences()));
+private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
+private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this::findTimeline);
     private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
     private final Digests digests = Digests.of(() -> Lists.transform(graph().dispatches(), Dispatch::content));
     private final EventFormatter formatter;
@@ -226,7 +232,7 @@ public final class Recording {
     @Internal
     public Story storyOf(Dispatch event, String text, int sentences) {
         Violation synthetic = new Violation("", text, event.event(), event.timeNanos(), event.node());
-        return new Recording(run, result, recorder, synthetic, progress).story(sentences);
+        return new Recording(run, result, recorder, synthetic, null).story(sentences);
     }
 
     /** Returns the event with the given number, if it is retained. */
@@ -241,12 +247,42 @@ public final class Recording {
      * with what each node is waiting for.
      */
     public Story story(int sentences) {
-        Story story = CausalTraceBuilder.of(this).build(sentences);
+        Story story = build(sentences);
         List<String> details = details();
         return details.isEmpty() ? story : story.followedBy(details);
     }
 
-    /** Returns the causal trace at its default length, without the {@link #details}. */
+    private Story build(int sentences) {
+return timeline().map(found -> found.story(sentences)).orElseGet(() -> CausalTraceBuilder.of(this).build(sentences));
+}
+
+/** Returns the default length of the causal trace. */
+@Internal
+public int usualSentences() { return timeline().isPresent() ? DataTimeline.USUAL_SENTENCES : Story.USUAL_SENTENCES; }
+
+/** Returns the headline and the notes that precede the timeline of a failure of whole servers; empty for other runs. */
+@Internal
+public List<String> summary() { return timeline().map(DataTimeline::summary).orElse(List.of()); }
+
+/** Returns the timeline that replaces the causal trace, if whole servers failed. */
+Optional<DataTimeline> timeline() { return timeline.get(); }
+
+private Optional<DataTimeline> findTimeline() {
+return violation == null ? Optional.empty() : bytes().map(found -> new DataTimeline(this, violation, found));
+}
+
+/** Returns where the written values went, if the run is one of whole servers and can be repeated. */
+Optional<ByteTrace> bytes() { return bytes.get(); }
+
+/** An application's own events explain more than its bytes, unless they have no part in the violation. */
+private Optional<ByteTrace> followBytes() {
+boolean isApplication = scope().facts().keys().isEmpty() && recorder.notables().inOrder().stream().anyMatch(observed -> observed.payload() instanceof ApplicationEvent || observed.payload() instanceof AssertionEvent);
+boolean hangs = violation != null && violation.facts().rule().equals(FailedCode.NEVER_RETURNS);
+return progress == null || hangs || isApplication || Capabilities.of(Protocols.named(scenario().protocol())).isStateVisible()
+? Optional.empty() : Optional.ofNullable(ByteTrace.of(this));
+}
+
+/** Returns the causal trace at its default length, without the {@link #details}. */
     Story trace() {
         return trace.get();
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import org.jspecify.annotations.Nullable;
 import com.google.common.hash.Hashing;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
@@ -46,7 +47,7 @@ final class SpaceTimeDiagram {
     static String html(Recording recording, int events) {
         String details = details(recording.details());
         String log = log(recording.diagramLog());
-        String story = story(recording.trace(), recording.violation() != null);
+        String story = story(recording.trace(), recording.violation() != null, recording.timeline().map(DataTimeline::decisive).orElse(null));
         DiagramData data = DiagramData.of(
                 recording, events, MAX_BYTES - (details + log + story).getBytes(StandardCharsets.UTF_8).length);
         String script = SCRIPTS.stream()
@@ -57,7 +58,8 @@ final class SpaceTimeDiagram {
                 .replace("{title}", escaped(recording.result().scenario()))
                 .replace("{subtitle}", escaped(subtitle(recording, data.window())))
                 .replace("{verdict}", verdict(recording))
-                .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
+                .replace("{heading}", recording.violation() == null ? "Main events" : recording.summary().isEmpty() ? "Causal trace" : escaped(recording.summary().get(0)))
+.replace("{notes}", recording.summary().stream().skip(1).map(note -> "<p>" + escaped(note) + "</p>\n").collect(Collectors.joining()))
                 .replace("{omissions}", omissions(data.omissions()))
                 .replace("{conflict}", details)
                 .replace("{log}", log)
@@ -126,7 +128,7 @@ final class SpaceTimeDiagram {
         return "<p class=\"bad\">" + escaped(ContentText.truncated(text, MAX_TEXT_LENGTH)) + "</p>";
     }
 
-    private static String story(Story story, boolean hasViolation) {
+    private static String story(Story story, boolean hasViolation, @Nullable Sentence decisive) {
         StringBuilder items = new StringBuilder();
         int last = story.sentences().size() - 1;
         for (int i = 0; i <= last; i++) {
@@ -137,7 +139,7 @@ final class SpaceTimeDiagram {
                     .append(sentence.timeNanos())
                     .append("\"><time>")
                     .append(sentence.seconds())
-                    .append(hasViolation && i == last ? "</time><span class=\"bad\">" : "</time><span>")
+                    .append((hasViolation && i == last) || sentence.equals(decisive) ? "</time><span class=\"bad\">" : "</time><span>")
                     .append(escaped(ContentText.truncated(sentence.text(), MAX_TEXT_LENGTH)))
                     .append("</span></button></li>\n");
         }

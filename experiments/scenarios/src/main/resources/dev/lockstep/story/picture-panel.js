@@ -66,7 +66,8 @@ async function messageLines(view, messages, label) {
 async function describe(view) {
   const { run, selected } = view;
   const cause = run.cause[selected];
-  const messages = messagesAfter(run, selected);
+  const showsSegments = byId("segments").checked;
+  const messages = showsSegments ? messagesAfter(run, selected) : [];
   const inFlight = messages.filter((message) => !message.isLost || message.until > run.time[selected]);
   const content = await run.text(selected);
   const sentLines = await messageLines(view, messages.filter((message) => message.cause === run.number[selected]), () => "sends");
@@ -75,15 +76,16 @@ async function describe(view) {
     return;
   }
   const delay = cause >= 0 && isRemote(run, selected) ? ", sent " + duration(run.time[selected] - run.time[cause]) + " before" : "";
-  const isMessage = run.kinds[run.kind[selected]].type === "MESSAGE";
+  const isMessage = run.kinds[run.kind[selected]].type === "MESSAGE" && !isFolded(run, selected);
   const ending = run.violation && selected === run.focus && selected === run.count - 1 ? [run.violation.hasNode ? "✗ The violation ends the run, possibly before this handler has finished." : "✗ The check fails after this event, which is the last of the run."] : [];
   byId("event").hidden = false;
-  byId("event-name").textContent = nameOf(run, selected);
+  byId("event-name").textContent = isFolded(run, selected) ? run.nodes[run.node[selected]] : nameOf(run, selected);
   byId("event-time").textContent = "event " + run.number[selected] + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + delay;
   byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.notes(selected), ...ending].join("\n");
-  byId("links").replaceChildren(...(cause < 0 ? [] : [lineOf(view, cause, "caused by", nameOf(run, cause))]), ...sentLines);
+  byId("links").replaceChildren(...(cause < 0 || isFolded(run, cause) ? [] : [lineOf(view, cause, "caused by", nameOf(run, cause))]), ...sentLines);
   const isComplete = selected >= run.earlier && run.state.recorded.has(run.number[selected]);
   byId("flight-title").textContent = (isComplete ? "" : "At least ") + counted(inFlight.length, "message") + " in flight";
+  byId("flight-title").hidden = byId("flight").hidden = !showsSegments;
   byId("flight").replaceChildren(...flightLines);
 }
 

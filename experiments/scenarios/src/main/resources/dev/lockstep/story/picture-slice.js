@@ -9,20 +9,25 @@ const MAX_ROWS = 1500;
 /** Returns the events that the step buttons visit: the most relevant of the slice, and the senders of their messages. */
 function stepsOf(view) {
   const { run } = view;
-  const steps = run.slice.slice(0, view.detail);
-  return new Set([...steps, ...steps.filter((event) => isRemote(run, event)).map((event) => run.cause[event]), ...view.unfolded].filter((event) => event >= 0));
+  const steps = run.slice.slice(0, run.state.decisive > 0 ? undefined : view.detail);
+  return new Set([...steps, ...steps.filter((event) => isRemote(run, event) && !isFolded(run, event)).map((event) => run.cause[event]), ...view.unfolded].filter((event) => event >= 0));
+}
+
+/** Returns whether an event is a TCP segment that the page does not list. */
+function isFolded(run, event) {
+  return !byId("segments").checked && run.isSegment(event);
 }
 
 /** Returns the rows to draw, each an event or a fold of the events from one index up to another. */
 function rowsOf(view) {
   const { run, selected } = view;
   const shown = stepsOf(view).add(selected);
-  if (isRemote(run, selected)) {
+  if (isRemote(run, selected) && !isFolded(run, selected)) {
     shown.add(run.cause[selected]);
   }
   if (view.detail === 0) {
     const first = (Math.floor(selected / UNFOLDED) - 1) * UNFOLDED;
-    range(first, Math.min(run.count, first + 3 * UNFOLDED)).forEach((event) => shown.add(event));
+    range(first, Math.min(run.count, first + 3 * UNFOLDED)).filter((event) => !isFolded(run, event)).forEach((event) => shown.add(event));
   }
   const rows = [];
   let next = 0;
@@ -97,7 +102,7 @@ function eventRow(view, { event, text }) {
   const row = button("", () => view.select(event), isAction && notes.length > 0 ? "step fault" : "step");
   const { type, name } = run.kinds[run.kind[event]];
   const title = element("span");
-  const emitted = hasKinds(run) ? notes.findIndex((note) => note.startsWith("emits ")) : -1;
+  const emitted = run.state.decisive > 0 && !byId("segments").checked && notes.length > 0 ? 0 : hasKinds(run) ? notes.findIndex((note) => note.startsWith("emits ")) : -1;
   if (emitted >= 0) {
     title.append(element("b", notes.splice(emitted, 1)[0]));
   } else if (type === "MESSAGE") {
@@ -107,7 +112,7 @@ function eventRow(view, { event, text }) {
   } else {
     title.append(element("b", isAction ? (notes.shift() ?? name) : type === "TIMER" ? "timer " + name : "start"));
   }
-  const effects = [...notes, ...changeSummary(run, event), ...sendSummary(run, event)].join("; ");
+  const effects = [...notes, ...changeSummary(run, event), ...(byId("segments").checked ? sendSummary(run, event) : [])].join("; ");
   const subject = isAction ? "" : run.nodes[run.node[event]] + (effects === "" ? "" : ": ");
   const isViolation = run.violation && event === run.focus;
   const outcome = element("span", (isViolation ? "✗ " + run.violation.name + " · " : "") + subject + effects, isViolation ? "bad" : "");

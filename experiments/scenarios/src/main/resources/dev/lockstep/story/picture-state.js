@@ -2,6 +2,7 @@
 
 const SHOWN_MARKED = 6;
 const SHOWN_ELEMENTS = 3;
+const SHOWN_FILES = 20;
 const MAX_GROUP_ROWS = 400;
 const naturalOrder = new Intl.Collator("en", { numeric: true }).compare;
 
@@ -54,14 +55,14 @@ function changeSummary(run, event) {
 function groupName(state, { section, path }) {
   const bracket = path.indexOf("[");
   if (section === "STORAGE") {
-    return path.startsWith("log[") ? "storage log" : "storage cells";
+    return path.startsWith("log[") ? "storage log" : path.startsWith("/") ? "files" : "storage cells";
   }
   return section === "TIMER" ? "timers" : bracket >= 0 ? path.slice(0, bracket) : section === "SIZE" ? path : state.rank.has(path) ? "key fields" : "fields";
 }
 
 /** Returns the groups of rows after an event number. A row maps each node to its last write. */
 function groupsAt(state, number, nodes, filter) {
-  const groups = new Map(["key fields", "storage log", "storage cells", "fields"].map((name) => [name, { name, rows: new Map(), sizes: new Map(), isOpen: true }]));
+  const groups = new Map(["key fields", "files", "storage log", "storage cells", "fields"].map((name) => [name, { name, rows: new Map(), sizes: new Map(), isOpen: true }]));
   const roles = new Map();
   for (const variable of state.variables) {
     const write = nodes.includes(variable.node) && variable.section !== "UNSYNCED" ? writeAt(variable, number) : undefined;
@@ -100,7 +101,7 @@ function shownRows(state, group, isExpanded) {
   const rank = (row) => state.rank.get(row.path) ?? state.rank.size;
   const rows = [...group.rows.values()].sort((a, b) => rank(a) - rank(b) || naturalOrder(a.path, b.path));
   const hasEnd = group.name !== "fields" && group.name !== "timers" && (group.isOpen || isTopLevel(group)) && !group.isTraced;
-  const usual = group.name === (state.rank.size > 0 ? "key fields" : "fields") ? rows.slice(0, SHOWN_MARKED) : hasEnd ? rows.slice(-SHOWN_ELEMENTS) : [];
+  const usual = group.name === "files" ? rows.slice(0, SHOWN_FILES) : group.name === (state.rank.size > 0 ? "key fields" : "fields") ? rows.slice(0, SHOWN_MARKED) : hasEnd ? rows.slice(-SHOWN_ELEMENTS) : [];
   const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_MARKED), ...rows.filter((row) => row.isChanged).slice(0, SHOWN_MARKED), ...rows.filter((row) => row.isUnsynced).slice(0, SHOWN_MARKED)];
   return isExpanded ? rows.slice(0, MAX_GROUP_ROWS) : rows.filter((row) => usual.includes(row) || marked.includes(row));
 }
@@ -172,7 +173,7 @@ function groupBody(view, group, nodes, isExpanded) {
     for (const cell of nodes.map((node) => row.cells.get(node))) {
       const place = line.insertCell();
       if (cell !== undefined) {
-        place.className = isElement && cell.write.text !== undefined ? "variant-" + (values.indexOf(cell.write.text) % 4) : "";
+        place.className = isElement && cell.write.text !== undefined ? "variant-" + (values.indexOf(cell.write.text) % 4) : group.name === "files" && cell.write.isTraced ? "variant-3" : "";
         place.append(valueButton(view, cell));
       }
     }

@@ -34,6 +34,7 @@ async function select(view, event, movesTimeline = true) {
   }
   view.redraw();
   drawState(view);
+  document.querySelectorAll("#story button").forEach((line) => line.setAttribute("aria-current", Number(line.dataset.event) === run.number[event]));
   await Promise.all([describe(view), drawSlice(view)]);
   if (view.selected === event) {
     revealSelectedRow();
@@ -115,6 +116,7 @@ function followControls(view) {
     view.unfolded = [];
     view.select(view.selected);
   });
+  byId("segments").addEventListener("change", () => view.select(view.selected, false));
   byId("fields").addEventListener("input", () => drawState(view));
   let searching = Promise.resolve();
   byId("search").addEventListener("input", (event) => (searching = search(view, event.target.value)));
@@ -128,6 +130,12 @@ function followControls(view) {
     view.run.palette = colours().kinds;
     view.select(view.selected, false);
   });
+}
+
+/** Scrolls the summary, but not the page, until the selected sentences are visible. */
+function revealSelectedSentence() {
+  const line = [...document.querySelectorAll("#story [aria-current=true]")].at(-1);
+  byId("summary").scrollTop += Math.max(0, (line?.getBoundingClientRect().bottom ?? 0) + 40 - byId("summary").getBoundingClientRect().bottom);
 }
 
 function eventInAddress(run) {
@@ -151,10 +159,14 @@ async function begin() {
   followControls(view);
   followKeys(view);
   listOrigins(view);
+  byId("folding").hidden = run.state.decisive === 0;
+  byId("segments").checked = run.state.decisive === 0;
   const linked = eventInAddress(run);
+  const opening = [linked, run.decisive, run.focus, run.count - 1].find((event) => event >= 0);
   // the messages of an application are TCP segments, so its events in the causal trace explain more
-  showTab(view, linked < 0 && hasKinds(run) && run.replicas === run.nodes.length ? "summary" : "slice");
-  await view.select(linked >= 0 ? linked : run.focus >= 0 ? run.focus : run.count - 1, linked >= 0);
+  showTab(view, linked < 0 && (run.state.decisive > 0 || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
+  await view.select(opening ?? -1, linked >= 0);
+  revealSelectedSentence();
   if (linked < 0) {
     openTimeline(view);
   }

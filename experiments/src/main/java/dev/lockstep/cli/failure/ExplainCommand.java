@@ -35,21 +35,19 @@ public final class ExplainCommand extends Subcommand {
     @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
     private Path file = Path.of("");
 
-    @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16.")
-    private int sentences = Story.USUAL_SENTENCES;
+    @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16, and 34 for whole servers.") private @Nullable Integer sentences;
 
     @Option(
             names = "--steps",
             paramLabel = "N",
             description =
-                    "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30.")
-    private int steps = DEFAULT_STEPS;
+                    "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30, and 0 for whole servers.") private @Nullable Integer steps;
 
     @Option(
             names = "--log-lines",
             paramLabel = "N|all|none",
             description =
-                    "How many log lines of a hosted library to show around the failure. Default: 30, and 1000 in a diagram.")
+                    "How many log lines of a hosted library to show around the failure. Default: 30, none for whole servers, and 1000 in a diagram.")
     private @Nullable String logLines;
 
     @Mixin
@@ -61,8 +59,7 @@ public final class ExplainCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        OptionValues.requirePositive("--sentences", sentences);
-        if (steps < 0) {
+        if (sentences != null) { OptionValues.requirePositive("--sentences", sentences); } if (steps != null && steps < 0) {
             throw new InvalidInputException("--steps " + steps + " must be at least 0");
         }
         picture.validate();
@@ -91,9 +88,7 @@ public final class ExplainCommand extends Subcommand {
                     + " shows how the runs differ)");
             return ExitCode.FAILED;
         }
-        out.print(recording.story(sentences).text());
-        printSection(steps == 0 ? List.of() : recording.dataFlow(steps));
-        printSection(recording.log(logLimit));
+        print(recording, logLimit);
         if (logLines != null) {
             recording.limitDiagramLog(logLimit);
         }
@@ -101,7 +96,17 @@ public final class ExplainCommand extends Subcommand {
         return ExitCode.HELD;
     }
 
-    private void printSection(List<String> lines) {
+    /** The timeline of whole servers includes the steps and log lines that matter, so more are printed only on request. */
+private void print(Recording recording, int logLimit) {
+List<String> summary = recording.summary();
+summary.forEach(session.out()::println);
+session.out().print((summary.isEmpty() ? "" : "\n") + recording.story(sentences == null ? recording.usualSentences() : sentences).text());
+int stepLimit = steps != null ? steps : summary.isEmpty() ? DEFAULT_STEPS : 0;
+printSection(stepLimit == 0 ? List.of() : recording.dataFlow(stepLimit));
+printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
+}
+
+private void printSection(List<String> lines) {
         if (!lines.isEmpty()) {
             session.out().println();
             lines.forEach(session.out()::println);

@@ -1,5 +1,6 @@
 package dev.lockstep.threads;
 
+import dev.lockstep.node.FileListener;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.ForwardingStorage;
@@ -42,6 +43,7 @@ final class NodePort implements GuestServices, FileHost {
     private final @Nullable DurableEvents durableEvents;
 
     private final Storage hostStorage;
+private final @Nullable FileListener listener;
     private @Nullable Storage storage;
     private @Nullable NodeContext callback;
     private boolean isExiting;
@@ -60,6 +62,7 @@ final class NodePort implements GuestServices, FileHost {
 
     NodePort(NodeContext context, GuestProgram program, Timer writeback) {
         id = context.id();
+listener = context.hostServices().fileListener();
         hostStorage = ForwardingStorage.ofHost(context.storage());
         toHost = Boundary.toHost(program.hostLoader());
         // an earlier incarnation may have left writes that are not durable
@@ -225,8 +228,9 @@ final class NodePort implements GuestServices, FileHost {
         return ClassPathFiles.current();
     }
 
-    @Override
-    public long listingSalt() {
+    @Override public @Nullable FileListener listener() { return listener; }
+
+@Override public long listingSalt() {
         Incarnation incarnation = Incarnation.current();
         return RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision()) ? incarnation.hashSalt() : 0;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Storage;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -38,7 +39,10 @@ public interface FileHost {
         return null;
     }
 
-    /** Returns the salt of the hash that orders directory listings, or 0 to sort them by name. */
+    /** Returns the listener for the files, or null. */
+default @Nullable FileListener listener() { return null; }
+
+/** Returns the salt of the hash that orders directory listings, or 0 to sort them by name. */
     default long listingSalt() {
         return 0;
     }

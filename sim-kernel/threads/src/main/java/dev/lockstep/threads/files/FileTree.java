@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import java.util.Objects;
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
 import dev.lockstep.threads.files.FileChange.CreateSymbolicLink;
@@ -46,7 +47,10 @@ final class FileTree {
         return root;
     }
 
-    long unusedId() {
+    /** Returns the content of an inode that has a name. */
+Content contentOf(long inode) { return Objects.requireNonNull(inodes.get(inode)).content; }
+
+long unusedId() {
         return lastId + 1;
     }
 

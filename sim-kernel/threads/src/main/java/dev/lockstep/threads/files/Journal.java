@@ -1,5 +1,8 @@
 package dev.lockstep.threads.files;
 
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.node.FileListener;
+import dev.lockstep.node.FileListener.Call;
 import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Storage;
 import dev.lockstep.threads.files.FileChange.FileCheckpoint;
@@ -23,6 +26,7 @@ final class Journal {
 
     private final FileTree tree = new FileTree();
     private final FileHost host;
+private final @Nullable ObservedFiles observed;
     /** The approximate memory used by the records in the log. */
     private long retainedBytes;
 
@@ -34,6 +38,9 @@ final class Journal {
                 apply(change);
             }
         }
+FileListener listener = host.listener();
+observed = listener == null ? null : new ObservedFiles(tree, listener);
+if (observed != null) { observed.listener().mounted(observed); }
     }
 
     FileTree tree() {
@@ -42,16 +49,16 @@ final class Journal {
 
     /** Applies a change and queues its record. */
     void record(FileChange change) {
-        record(change, UnaryOperator.identity());
+        record(change, UnaryOperator.identity(), Call.WRITE);
     }
 
     /** Records a change that disk faults cannot reject, because the process has already made it in memory. */
     void recordStore(FileChange change) {
-        record(change, ForwardingStorage::ofHost);
+        record(change, ForwardingStorage::ofHost, Call.STORE);
     }
 
-    private void record(FileChange change, UnaryOperator<Storage> target) {
-        apply(change);
+    private void record(FileChange change, UnaryOperator<Storage> target, Call writing) { apply(change);
+if (observed != null) { observed.changed(change, writing); }
         host.write(storage -> target.apply(storage).append(change, change.sizeBytes()));
         if (retainedBytes > 2 * tree.liveBytes() + SLACK_BYTES) {
             compact(target);

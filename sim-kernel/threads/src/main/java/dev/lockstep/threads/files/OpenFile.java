@@ -169,8 +169,7 @@ final class OpenFile {
         if (inode.isDirectory) {
             throw new IOException("Is a directory");
         }
-        volume.mappings().collect(inode);
-        int count = inode.content.read(offset, target);
+        int count = volume.read(inode, offset, target);
         return count == 0 ? -1 : count;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Storage;
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
@@ -250,8 +251,18 @@ final class Volume {
         }
         requireDisk(false);
         mappings.collect(inode, from, to);
-        host.sync(inode.id);
-    }
+        FileListener listener = host.listener();
+Runnable completion = listener == null ? () -> {} : listener.syncing(inode.id);
+host.sync(inode.id);
+completion.run(); }
+
+/** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
+int read(Inode inode, long offset, ByteBuffer target) {
+mappings.collect(inode);
+int count = inode.content.read(offset, target);
+FileListener listener = host.listener();
+if (listener != null) { listener.called(FileListener.Call.READ, inode.id, offset, offset + count); }
+return count; }
 
     boolean isInterrupted() {
         return host.isInterrupted();

@@ -109,8 +109,11 @@ public final class Segment implements SocketMessage {
         return data.clone();
     }
 
-    @Override
-    public String ports() {
+    @Override public boolean opensStream() { return kind == Kind.SYN || kind == Kind.SYN_ACK; }
+
+@Override public long streamOffset() { return sequence; }
+
+@Override public String ports() {
         return flow.fromPort + ">" + flow.toPort;
     }
 

@@ -1,0 +1,101 @@
+package dev.lockstep.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.story.Recording;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The explanation of a server's failure by the bytes of the written values. */
+final class DataTimelineTest {
+    private static final String REGISTER = """
+            protocol: server
+            nodes: 1
+            clients: 1
+            options:
+              mainClass: org.example.toyserver.FileRegister
+              arguments: [%s]
+              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}, timeout: 300ms}
+              finalReads: 0s
+            workload:
+              script:
+                - {at: 100ms, client: 0, kind: PUT, key: k, value: "<b>1"}
+                - {at: 1s, client: 0, kind: GET, key: k}
+                - {at: 1500ms, client: 0, kind: GET, key: k}
+            faults: [crash: {node: 0, at: 500ms, restartAfter: 100ms, disk: LOSE_UNSYNCED}]
+            duration: 2s
+            """;
+
+    private static Recording record(String bug, String... assignments) {
+        return Recording.of(ScenarioTree.parse(REGISTER.formatted(bug)).with(List.of(assignments)).bind(), 1, null, 1_000, ProgressListener.NONE);
+    }
+
+    private static String timeline(Recording recording) {
+        return recording.story(recording.usualSentences()).text();
+    }
+
+    @Test
+    void aWriteThatIsAcknowledgedBeforeItsSyncIsRemovedByThePowerFailure() {
+        Recording recording = record("unsynced");
+
+        assertThat(recording.summary().get(0)).contains("was acknowledged", "At 0.500 s, node 0 loses power, which removes \"<b>1\" from /value (never synced)");
+        assertThat(timeline(recording)).containsSubsequence("receives \"<b>1\" from client 1", "stores \"<b>1\" in /value", "at FileRegister.put", "node 0 answers a read");
+    }
+
+    @Test
+    void aTruncationHasItsStackAndTheLineThatThePassingNeighbourLacks() {
+        Recording recording = record("truncates");
+
+        assertThat(recording.summary()).anyMatch(note -> note.startsWith("No check fails without the fault \"crash node 0"));
+        assertThat(timeline(recording)).containsSubsequence("(synced at", "+ node 0 logs INFO stdout: Discarding 4 bytes", "truncates /value to 0 bytes", "at FileRegister.recover");
+        assertThat(recording.story(2).text()).contains("truncates /value");
+    }
+
+    @Test
+    void aStoreIntoAMappedFileIsFoundWithoutAStack() {
+        assertThat(timeline(record("mapped"))).contains("stores \"<b>1\" in /value (synced at", "truncates /value").doesNotContain("FileRegister.put");
+    }
+
+    @Test
+    void aValueThatSpansSegmentsIsReceived() {
+        assertThat(timeline(record("unsynced", "options.socketBufferBytes=1024", "workload.script[0].value=" + "x".repeat(1_100)))).contains("node 0 receives");
+    }
+
+    @Test
+    void aValueIsNotFoundInsideAnotherValue() {
+        Recording recording = record(
+                "unsynced",
+                "workload.script=[{at: 100ms, client: 0, kind: PUT, key: k, value: '3-2;'}, {at: 200ms, client: 0, kind: PUT, key: other, value: '13-2;'}, {at: 300ms, client: 0, kind: GET, key: k}]");
+
+        assertThat(timeline(recording)).contains("writes to /value, which removes \"3-2;\"").containsOnlyOnce("stores \"3-2;\"");
+    }
+
+    @Test
+    void encodedBytesAreReportedAsNotFollowed() {
+        assertThat(record("encodes").summary()).anyMatch(note -> note.contains("appear in no file") && note.contains("cannot be followed"));
+    }
+
+    @Test
+    void aServerThatCannotStartIsExplainedByTheFilesThatItRead() {
+        assertThat(record("refuses").summary().get(0)).contains("writes to /value", "its last write before the restart", "its last process reads this file");
+    }
+
+    @Test
+    void aRunWithoutAFailureHasNoTimeline() {
+        assertThat(record("none").summary()).isEmpty();
+    }
+
+    @Test
+    void thePageHasTheHeadlineAsText(@TempDir Path directory) throws IOException {
+        Path page = directory.resolve("run.html");
+        record("unsynced").write(page, 1_000);
+
+        assertThat(Files.readString(page)).contains("<h2>The write of &quot;&lt;b&gt;1&quot;").doesNotContain("<b>1");
+    }
+}
