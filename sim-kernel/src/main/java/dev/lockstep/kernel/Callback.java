@@ -1,7 +1,5 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.node.FileListener;
-import java.util.function.IntFunction;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
@@ -14,6 +12,7 @@ import dev.lockstep.machine.StorageHost;
 import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.DiagnosticEvent;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.HostServices;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ final class Callback implements NodeContext, StorageHost {
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
     private @Nullable TriggerPoints points;
-private IntFunction<@Nullable FileListener> fileListeners = id -> null;
+    private IntFunction<@Nullable FileListener> fileListeners = id -> null;
 
     private int node = NO_NODE;
     private long startNanos;
@@ -86,9 +86,12 @@ private IntFunction<@Nullable FileListener> fileListeners = id -> null;
     }
 
     void reportTo(TriggerPoints points) {
-        this.points = points; }
+        this.points = points;
+    }
 
-void listenToFiles(IntFunction<@Nullable FileListener> listeners) { fileListeners = listeners; }
+    void listenToFiles(IntFunction<@Nullable FileListener> listeners) {
+        fileListeners = listeners;
+    }
 
     void ensureNodes(int count) {
         drawSlots.ensureNodes(count);
@@ -348,9 +351,13 @@ void listenToFiles(IntFunction<@Nullable FileListener> listeners) { fileListener
             return OptionalLong.of(DrawKeys.nodeDraw(seed, node, purpose, 0));
         }
 
-        @Override public @Nullable FileListener fileListener() { return fileListeners.apply(node); }
+        @Override
+        public @Nullable FileListener fileListener() {
+            return fileListeners.apply(node);
+        }
 
-@Override public boolean toleratesExit() {
+        @Override
+        public boolean toleratesExit() {
             return toleratesExit;
         }
 

@@ -1,7 +1,5 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.node.FileListener;
-import java.util.function.IntFunction;
 import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -11,6 +9,7 @@ import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.SocketStack;
 import dev.lockstep.node.Storage;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -125,9 +125,11 @@ public final class SimulationHooks {
     }
 
     /** Gives the guests that start from now on a listener for their files, by node. */
-public void listenToFiles(IntFunction<@Nullable FileListener> listeners) { loop.all().forEach(partition -> partition.callback.listenToFiles(listeners)); }
+    public void listenToFiles(IntFunction<@Nullable FileListener> listeners) {
+        loop.all().forEach(partition -> partition.callback.listenToFiles(listeners));
+    }
 
-// Inspecting the run
+    // Inspecting the run
 
     /** Returns a node's storage, whether the node is up or down. */
     public Storage storage(int node) {

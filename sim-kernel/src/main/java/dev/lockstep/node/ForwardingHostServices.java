@@ -1,7 +1,7 @@
 package dev.lockstep.node;
 
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards every call to other services. Subclasses override the calls that they intercept. */
 @Internal
@@ -49,9 +49,13 @@ public abstract class ForwardingHostServices implements HostServices {
         return delegate().congestionControl();
     }
 
-    @Override public @Nullable FileListener fileListener() { return delegate().fileListener(); }
+    @Override
+    public @Nullable FileListener fileListener() {
+        return delegate().fileListener();
+    }
 
-@Override public int runtimeRevision() {
+    @Override
+    public int runtimeRevision() {
         return delegate().runtimeRevision();
     }
 

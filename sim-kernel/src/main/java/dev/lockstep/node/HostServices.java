@@ -1,7 +1,7 @@
 package dev.lockstep.node;
 
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host offers to Lockstep's own nodes and runtimes in addition to the {@link NodeContext}. Like the context, an
@@ -50,9 +50,11 @@ public interface HostServices {
     }
 
     /** Returns the listener for this node's files, which only a run that explains a failure has. */
-default @Nullable FileListener fileListener() { return null; }
+    default @Nullable FileListener fileListener() {
+        return null;
+    }
 
-/** Returns the {@link RuntimeRevision} of this run. */
+    /** Returns the {@link RuntimeRevision} of this run. */
     default int runtimeRevision() {
         return RuntimeRevision.LATEST;
     }

@@ -12,12 +12,16 @@ public interface SocketMessage extends Message {
     }
 
     /** Returns whether this is the first segment of one direction of a connection. */
-default boolean opensStream() { return false; }
+    default boolean opensStream() {
+        return false;
+    }
 
-/** Returns the offset of the payload in its stream, or -1 for a datagram. */
-default long streamOffset() { return -1; }
+    /** Returns the offset of the payload in its stream, or -1 for a datagram. */
+    default long streamOffset() {
+        return -1;
+    }
 
-/** Returns for how long the sender's congestion window has delayed data since the previous message of the connection. */
+    /** Returns for how long the sender's congestion window has delayed data since the previous message of the connection. */
     default long windowWaitNanos() {
         return 0;
     }

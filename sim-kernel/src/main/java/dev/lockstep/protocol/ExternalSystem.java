@@ -1,6 +1,5 @@
 package dev.lockstep.protocol;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implemented by a protocol that runs a system which its options define. Such a protocol cannot run with its default
@@ -115,7 +115,8 @@ public interface ExternalSystem<O extends Record> {
 
         String key();
 
-/** Returns null if the key is absent. */
-@Nullable Value value();
+        /** Returns null if the key is absent. */
+        @Nullable
+        Value value();
     }
 }

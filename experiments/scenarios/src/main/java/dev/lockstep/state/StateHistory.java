@@ -160,7 +160,7 @@ public final class StateHistory {
         return size;
     }
 
-/** Begins the writes of an event that follows all others. */
+    /** Begins the writes of an event that follows all others. */
     public void addEvent(long event) {
         events.putIfAbsent(event, new ArrayList<>(0));
     }

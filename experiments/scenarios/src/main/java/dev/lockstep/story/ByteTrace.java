@@ -3,7 +3,6 @@ package dev.lockstep.story;
 import com.google.common.primitives.Bytes;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
-import dev.lockstep.trace.DispatchListener;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.ClientEvent;
@@ -19,6 +18,7 @@ import dev.lockstep.story.ServerFiles.FileState;
 import dev.lockstep.story.WrittenValues.Match;
 import dev.lockstep.story.WrittenValues.Written;
 import dev.lockstep.trace.Dispatch;
+import dev.lockstep.trace.DispatchListener;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -53,7 +53,12 @@ final class ByteTrace implements DispatchListener, Observer {
     record Receipt(Dispatch event, long startEvent) {}
 
     /** A result that a client has received, from a server or, if that is unknown, from -1. */
-    record Read(long event, long timeNanos, int server, String key, @Nullable Value value) {}
+    record Read(
+            long event,
+            long timeNanos,
+            int server,
+            String key,
+            @Nullable Value value) {}
 
     /** The last bytes of a stream, and the offset after them. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -62,7 +67,8 @@ final class ByteTrace implements DispatchListener, Observer {
     private ByteTrace(Recording recording) {
         this.recording = recording;
         this.cluster = recording.cluster();
-        IntStream.range(0, cluster.replicas()).forEach(node -> disks.put(node, new ServerFiles(node, values, this::now)));
+        IntStream.range(0, cluster.replicas())
+                .forEach(node -> disks.put(node, new ServerFiles(node, values, this::now)));
     }
 
     /** Returns the trace, or null if the repetition differs from the recorded run. */
@@ -78,7 +84,10 @@ final class ByteTrace implements DispatchListener, Observer {
     @Override
     public void dispatched(Dispatch event) {
         current = event;
-        hasDiverged |= recording.event(event.event()).filter(recorded -> !recorded.isSameAs(event)).isPresent();
+        hasDiverged |= recording
+                .event(event.event())
+                .filter(recorded -> !recorded.isSameAs(event))
+                .isPresent();
         if (cluster.isReplica(event.node()) && event.content() instanceof SocketMessage segment) {
             receive(event, segment);
         }
@@ -87,28 +96,36 @@ final class ByteTrace implements DispatchListener, Observer {
     /** A value may span segments, so the search includes the end of the previous one. */
     private void receive(Dispatch event, SocketMessage segment) {
         byte[] payload = segment.payload();
-long start = disk(event.node()).startEvent();
-String stream = start + " " + event.from() + " " + segment.ports();
-if (segment.opensStream()) { streams.put(stream, new Tail(new byte[0], 0)); }
-Tail tail = streams.get(stream);
-// a retransmission to an earlier process reaches no socket
-if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segment.streamOffset() >= 0)) { return; }
+        long start = disk(event.node()).startEvent();
+        String stream = start + " " + event.from() + " " + segment.ports();
+        if (segment.opensStream()) {
+            streams.put(stream, new Tail(new byte[0], 0));
+        }
+        Tail tail = streams.get(stream);
+        // a retransmission to an earlier process reaches no socket
+        if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segment.streamOffset() >= 0)) {
+            return;
+        }
         byte[] bytes = tail != null && tail.end == segment.streamOffset() ? Bytes.concat(tail.bytes, payload) : payload;
         for (Match match : values.find(bytes, 0)) {
             List<Receipt> receipts = match.written().receipts;
-            if (match.to() > bytes.length - payload.length && receipts.stream().noneMatch(known -> known.startEvent == start)) {
+            if (match.to() > bytes.length - payload.length
+                    && receipts.stream().noneMatch(known -> known.startEvent == start)) {
                 receipts.add(new Receipt(event, start));
             }
         }
-        if (tail != null) { byte[] last = Arrays.copyOfRange(bytes, Math.max(0, bytes.length - WrittenValues.MAX_BYTES), bytes.length);
-        streams.put(stream, new Tail(last, segment.streamOffset() + payload.length)); }
+        if (tail != null) {
+            byte[] last = Arrays.copyOfRange(bytes, Math.max(0, bytes.length - WrittenValues.MAX_BYTES), bytes.length);
+            streams.put(stream, new Tail(last, segment.streamOffset() + payload.length));
+        }
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent payload) {
         long event = current == null ? 0 : current.event();
         ObservedEvent observed = new ObservedEvent(0, event, timeNanos, node, payload);
-        if (payload instanceof ClientEvent.Invoked invoked && invoked.operation() instanceof KeyValueOperation operation) {
+        if (payload instanceof ClientEvent.Invoked invoked
+                && invoked.operation() instanceof KeyValueOperation operation) {
             Written written = values.add(operation, observed);
             if (written != null) {
                 writes.put(invoked.operationId(), written);
@@ -148,7 +165,9 @@ if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segme
 
     /** Returns the values that the clients of the failed group wrote, in the order of their invocation. */
     List<Written> written() {
-        return values.all().stream().filter(written -> recording.isInFailedGroup(written.invocation.node())).toList();
+        return values.all().stream()
+                .filter(written -> recording.isInFailedGroup(written.invocation.node()))
+                .toList();
     }
 
     /** Returns the server whose segment completed an operation, or -1. */
@@ -168,11 +187,20 @@ if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segme
     /** Returns the role and the files of each server after some events, with the followed values that each file holds. */
     StateHistory state(NavigableSet<Long> events, List<Written> followed) {
         List<Integer> nodes = servers().stream().limit(MAX_SERVERS_SHOWN).toList();
-        record Update(long event, int node, Section section, String path, @Nullable String text) {}
+        record Update(
+                long event,
+                int node,
+                Section section,
+                String path,
+                @Nullable String text) {}
         List<Update> updates = new ArrayList<>();
         for (int node : nodes) {
-            disk(node).states().forEach(state -> updates.add(new Update(state.event(), node, Section.STORAGE, state.path(), text(state, followed))));
-            statuses(node).forEach((event, status) -> updates.add(new Update(event, node, Section.STATUS, "role", status)));
+            disk(node)
+                    .states()
+                    .forEach(state -> updates.add(
+                            new Update(state.event(), node, Section.STORAGE, state.path(), text(state, followed))));
+            statuses(node)
+                    .forEach((event, status) -> updates.add(new Update(event, node, Section.STATUS, "role", status)));
         }
         updates.sort(Comparator.comparingLong(Update::event));
         StateHistory history = new StateHistory(nodes);
@@ -195,7 +223,8 @@ if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segme
         TreeMap<Long, String> statuses = new TreeMap<>();
         lifecycle.stream()
                 .filter(observed -> observed.node() == node)
-                .forEach(observed -> statuses.put(observed.event(), observed.payload() instanceof NodeLifecycle.Crashed ? "down" : "up"));
+                .forEach(observed -> statuses.put(
+                        observed.event(), observed.payload() instanceof NodeLifecycle.Crashed ? "down" : "up"));
         for (EventRecorder.RoleChange change : recording.recorder().roleChanges()) {
             Map.Entry<Long, String> before = statuses.floorEntry(change.event());
             if (change.node() == node) {
@@ -210,7 +239,8 @@ if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segme
     @SuppressWarnings("ReferenceEquality") // a file has an identity
     private static @Nullable String text(FileState state, List<Written> followed) {
         String held = followed.stream()
-                .filter(written -> written.copies.stream().anyMatch(copy -> copy.file == state.file() && copy.existsAfter(state.event())))
+                .filter(written -> written.copies.stream()
+                        .anyMatch(copy -> copy.file == state.file() && copy.existsAfter(state.event())))
                 .map(Written::name)
                 .collect(Collectors.joining(", "));
         String synced = state.isSynced()
@@ -218,7 +248,11 @@ if (payload.length == 0 || disk(event.node()).isDown() || (tail == null && segme
                 : String.format(Locale.ROOT, "%,d synced, changed since", state.syncedSize());
         return state.file() == null
                 ? null
-                : String.format(Locale.ROOT, "%,d B, %s", state.size(), !state.isSynced() && state.syncedSize() == 0 ? "not synced" : synced)
+                : String.format(
+                                Locale.ROOT,
+                                "%,d B, %s",
+                                state.size(),
+                                !state.isSynced() && state.syncedSize() == 0 ? "not synced" : synced)
                         + (held.isEmpty() ? "" : "; holds " + held);
     }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Lists;
-import dev.lockstep.scenario.Violation;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.protocol.OperationText;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.story.ByteTrace.Read;
 import dev.lockstep.story.ByteTrace.Receipt;
@@ -34,7 +35,7 @@ final class DataSteps {
     private final SuspectValues suspects;
     private final long endNanos;
     private final List<Step> steps = new ArrayList<>();
-private final List<Step> byRank;
+    private final List<Step> byRank;
 
     /** The importance of a step, highest first. Those up to {@link #READ} can be decisive. */
     private enum Rank {
@@ -66,12 +67,16 @@ private final List<Step> byRank;
         endNanos = recording.violatedNanos(violation);
         values().forEach(this::addValue);
         suspects.reads().forEach(this::addRead);
-        int failed = violation.facts().nodes().size() == 1 ? violation.facts().nodes().get(0) : violation.node();
+        int failed = violation.facts().nodes().size() == 1
+                ? violation.facts().nodes().get(0)
+                : violation.node();
         if (suspects.reads().isEmpty() && recording.cluster().isReplica(failed)) {
             addFiles(failed);
         }
         steps.removeIf(step -> step.sentence.timeNanos() > endNanos && step.rank != Rank.READ);
-        byRank = steps.stream().sorted(Comparator.comparing(Step::rank).thenComparingLong(step -> step.sentence.event())).toList();
+        byRank = steps.stream()
+                .sorted(Comparator.comparing(Step::rank).thenComparingLong(step -> step.sentence.event()))
+                .toList();
     }
 
     List<Written> values() {
@@ -79,16 +84,28 @@ private final List<Step> byRank;
     }
 
     /** Returns the steps, most important first. */
-List<Sentence> byRank() { return Lists.transform(byRank, Step::sentence); }
+    List<Sentence> byRank() {
+        return Lists.transform(byRank, Step::sentence);
+    }
 
-/** Returns the steps so that those of one event are in causal order. */
-List<Sentence> inOrder() { return Lists.transform(steps, Step::sentence); }
+    /** Returns the steps so that those of one event are in causal order. */
+    List<Sentence> inOrder() {
+        return Lists.transform(steps, Step::sentence);
+    }
 
-    @Nullable Sentence decisive() { return byRank.isEmpty() || byRank.get(0).rank.compareTo(Rank.READ) > 0 ? null : byRank.get(0).sentence; }
+    @Nullable
+    Sentence decisive() {
+        return byRank.isEmpty() || byRank.get(0).rank.compareTo(Rank.READ) > 0 ? null : byRank.get(0).sentence;
+    }
 
     /** Returns the time from which log lines may concern the data. */
     long startNanos() {
-        return suspects.reads().isEmpty() ? 0 : values().stream().mapToLong(written -> written.invocation.timeNanos()).min().orElse(0);
+        return suspects.reads().isEmpty()
+                ? 0
+                : values().stream()
+                        .mapToLong(written -> written.invocation.timeNanos())
+                        .min()
+                        .orElse(0);
     }
 
     String headline() {
@@ -96,14 +113,17 @@ List<Sentence> inOrder() { return Lists.transform(steps, Step::sentence); }
         if (decisive == null) {
             return "No step of the data was found that explains this failure.";
         }
-        String step = "At " + decisive.seconds() + ", " + decisive.text().lines().findFirst().orElseThrow() + ".";
+        String step = "At " + decisive.seconds() + ", "
+                + decisive.text().lines().findFirst().orElseThrow() + ".";
         Rank rank = byRank.get(0).rank;
-if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE) {
+        if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE) {
             return step;
         }
         ObservedEvent acknowledgement = values().get(0).acknowledgement;
         return "The write of " + values().get(0).name()
-                + (acknowledgement == null ? " was never acknowledged. " : " was acknowledged at " + seconds(acknowledgement.timeNanos()) + ". ")
+                + (acknowledgement == null
+                        ? " was never acknowledged. "
+                        : " was acknowledged at " + seconds(acknowledgement.timeNanos()) + ". ")
                 + step;
     }
 
@@ -112,7 +132,8 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
         List<String> notes = new ArrayList<>();
         for (Written written : values()) {
             if (written.receipts.isEmpty() || written.copies.isEmpty()) {
-                String places = !written.copies.isEmpty() ? "segment" : written.receipts.isEmpty() ? "segment or file" : "file";
+                String places =
+                        !written.copies.isEmpty() ? "segment" : written.receipts.isEmpty() ? "segment or file" : "file";
                 notes.add("The bytes of " + written.name() + " appear in no " + places
                         + ". If they are encrypted (TLS), compressed or encoded there, they cannot be followed.");
             }
@@ -121,14 +142,18 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
             }
         }
         if (values().stream().anyMatch(Written::isShort)) {
-            notes.add("A value of fewer than " + WrittenValues.MIN_BYTES + " bytes is found only after its 32-bit length, and may match by chance.");
+            notes.add("A value of fewer than " + WrittenValues.MIN_BYTES
+                    + " bytes is found only after its 32-bit length, and may match by chance.");
         }
         if (suspects.reads().isEmpty() && !values().isEmpty()) {
-            notes.add("The violation names no value. The copies of " + values().stream().map(Written::name).collect(Collectors.joining(" and ")) + " differ between the servers at the end.");
+            notes.add("The violation names no value. The copies of "
+                    + values().stream().map(Written::name).collect(Collectors.joining(" and "))
+                    + " differ between the servers at the end.");
         }
         trace.servers().stream()
                 .filter(node -> trace.disk(node).isUnknown())
-                .forEach(node -> notes.add(name(node) + " has not restarted since it lost power, so its files are shown as they were before."));
+                .forEach(node -> notes.add(name(node)
+                        + " has not restarted since it lost power, so its files are shown as they were before."));
         return notes;
     }
 
@@ -136,7 +161,9 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
         int first = steps.size();
         ObservedEvent invocation = written.invocation;
         ObservedEvent acknowledgement = written.acknowledgement;
-        String outcome = acknowledgement == null ? ", which is never acknowledged" : ", acknowledged at " + seconds(acknowledgement.timeNanos());
+        String outcome = acknowledgement == null
+                ? ", which is never acknowledged"
+                : ", acknowledged at " + seconds(acknowledgement.timeNanos());
         for (Receipt receipt : written.receipts) {
             Dispatch event = receipt.event();
             add(Rank.RECEIPT, event, event.node(), "receives " + written.name() + " from " + name(event.from()));
@@ -151,18 +178,26 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
 
     private void addIfNeverStored(Written written, Dispatch receipt) {
         trace.lifecycle().stream()
-                .filter(crash -> crash.payload() instanceof NodeLifecycle.Crashed && crash.node() == receipt.node() && crash.event() >= receipt.event())
+                .filter(crash -> crash.payload() instanceof NodeLifecycle.Crashed
+                        && crash.node() == receipt.node()
+                        && crash.event() >= receipt.event())
                 .findFirst()
-                .filter(crash -> written.copies.stream().noneMatch(copy -> copy.node == crash.node() && copy.written.event.event() <= crash.event()))
-                .ifPresent(crash -> add(Rank.NEVER_STORED, crash, "goes down; it has received " + written.name() + ", but none of its files is seen to hold it"));
+                .filter(crash -> written.copies.stream()
+                        .noneMatch(copy -> copy.node == crash.node() && copy.written.event.event() <= crash.event()))
+                .ifPresent(crash -> add(
+                        Rank.NEVER_STORED,
+                        crash,
+                        "goes down; it has received " + written.name() + ", but none of its files is seen to hold it"));
     }
 
     private void addCopy(Written written, Copy copy) {
         Change removed = copy.removed;
-        boolean hasLostCopy = written.copies.stream().anyMatch(other -> other.node == copy.node && other.removed != null);
+        boolean hasLostCopy =
+                written.copies.stream().anyMatch(other -> other.node == copy.node && other.removed != null);
         String storing = copy.written.cause == Cause.CRASH
                 ? copy.written.clause + ", after which " + copy.path + " holds " + written.name()
-                : "stores " + written.name() + " in " + copy.path + syncOf(copy.written) + (hasLostCopy ? stack(copy.written) : "");
+                : "stores " + written.name() + " in " + copy.path + syncOf(copy.written)
+                        + (hasLostCopy ? stack(copy.written) : "");
         add(hasLostCopy ? Rank.FILE : Rank.COPY, copy.written.event, copy.node, storing);
         if (removed != null) {
             List<String> others = holders(written, copy.node, removed.event.event());
@@ -170,73 +205,109 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
                     ? (others.isEmpty() ? Rank.FILE : Rank.RECEIPT)
                     : others.isEmpty() ? Rank.LAST_COPY : Rank.ONE_COPY;
             String source = removed.cause != Cause.CRASH ? "" : " from " + copy.file.path + syncOf(copy.written);
-            String rest = others.isEmpty() ? "; none of its other files holds the value" : "; " + others.get(0) + " still holds it";
-            add(rank, removed.event, copy.node, removed.clause + ", which removes " + written.name() + source + rest + stack(removed));
+            String rest = others.isEmpty()
+                    ? "; none of its other files holds the value"
+                    : "; " + others.get(0) + " still holds it";
+            add(
+                    rank,
+                    removed.event,
+                    copy.node,
+                    removed.clause + ", which removes " + written.name() + source + rest + stack(removed));
         }
     }
 
     private void addRead(Read read) {
-        String text = "answers a read of " + read.key() + " with " + ContentText.truncated(OperationText.value(read.value()), MAX_RESULT_LENGTH);
+        String text = "answers a read of " + read.key() + " with "
+                + ContentText.truncated(OperationText.value(read.value()), MAX_RESULT_LENGTH);
         if (read.server() >= 0 && !values().isEmpty()) {
             Written written = values().get(0);
             List<String> files = holders(written, read.server(), read.event());
-            boolean hasReceived = written.receipts.stream().anyMatch(receipt -> receipt.event().node() == read.server() && receipt.event().event() < read.event());
-            boolean hasStored = written.copies.stream().anyMatch(copy -> copy.node == read.server() && copy.written.event.event() < read.event());
+            boolean hasReceived = written.receipts.stream()
+                    .anyMatch(receipt -> receipt.event().node() == read.server()
+                            && receipt.event().event() < read.event());
+            boolean hasStored = written.copies.stream()
+                    .anyMatch(copy -> copy.node == read.server() && copy.written.event.event() < read.event());
             if (!files.isEmpty()) {
                 text += "; its " + files.get(0) + " holds " + written.name();
             } else if (hasStored || hasReceived) {
                 text += "; it has had " + written.name() + ", but none of its files is seen to hold it";
             } else if (!written.receipts.isEmpty() || !written.copies.isEmpty()) {
-                text += "; " + written.name() + " has not been seen in its " + (written.receipts.isEmpty() ? "files" : "traffic or files");
+                text += "; " + written.name() + " has not been seen in its "
+                        + (written.receipts.isEmpty() ? "files" : "traffic or files");
             }
         }
         text += recording.recorder().roleChanges().stream()
-                .filter(change -> change.event() <= read.event() && change.node() >= 0 && recording.isInFailedGroup(change.node()))
+                .filter(change -> change.event() <= read.event()
+                        && change.node() >= 0
+                        && recording.isInFailedGroup(change.node()))
                 .reduce((earlier, later) -> later)
-                .map(change -> "; " + name(change.node()) + " became " + change.role() + " at " + seconds(change.timeNanos()))
+                .map(change ->
+                        "; " + name(change.node()) + " became " + change.role() + " at " + seconds(change.timeNanos()))
                 .orElse("");
         String server = read.server() < 0 ? "a server" : name(read.server());
-        steps.add(new Step(Rank.READ, new Sentence(read.event(), read.timeNanos(), read.server(), server + " " + text)));
+        steps.add(
+                new Step(Rank.READ, new Sentence(read.event(), read.timeNanos(), read.server(), server + " " + text)));
     }
 
-    /** Adds what a power failure did to a server's files, and the last changes of those that it then read or last wrote. */
+    /** Adds what each power failure did to a server's files, which its next start logs. Returns the description of the last one. */
+    private String addLosses(int node) {
+        ServerFiles disk = trace.disk(node);
+        String lost = "";
+        for (ObservedEvent entry : recording.recorder().log().entries()) {
+            if (entry.node() == node && entry.payload() instanceof LogLine line && isLoss(line)) {
+                lost = line.text();
+                ObservedEvent crash = trace.lifecycle().stream()
+                        .filter(observed -> observed.node() == node && observed.event() <= entry.event())
+                        .filter(observed -> observed.payload() instanceof NodeLifecycle.Crashed crashed
+                                && crashed.fate() != DiskFate.KEEP)
+                        .reduce(entry, (earlier, later) -> later);
+                add(
+                        entry.event() == disk.startEvent() && hasFailedAtStart(disk) ? Rank.POWER_FAILURE : Rank.FILE,
+                        crash,
+                        "loses power. " + lost);
+            }
+        }
+        return lost;
+    }
+
+    /** Adds the last writes of the files that a power failure damaged, that the last process read, or that were written last. */
     private void addFiles(int node) {
         ServerFiles disk = trace.disk(node);
-        List<ObservedEvent> losses = recording.recorder().log().entries().stream()
-                .filter(entry -> entry.node() == node && isLoss((LogLine) entry.payload()))
-                .toList();
-        String lost = "";
-        for (ObservedEvent loss : losses) {
-            lost = ((LogLine) loss.payload()).text();
-            add(loss.event() == disk.startEvent() ? Rank.POWER_FAILURE : Rank.FILE, loss, "restarts. " + lost);
-        }
-        String damage = lost;
+        String damage = addLosses(node);
         List<ServerFiles.File> files = disk.files().stream()
-                .filter(file -> file.lastWrite != null && !frames(file.lastWrite).isEmpty())
+                .filter(file -> !file.isDeleted
+                        && file.lastWrite != null
+                        && !frames(file.lastWrite).isEmpty())
                 .sorted(Comparator.comparing((ServerFiles.File file) -> !damage.contains(file.path))
                         .thenComparing(file -> file.readEvent < disk.startEvent())
-                        .thenComparingLong(file -> -Objects.requireNonNull(file.lastWrite).event.event()))
+                        .thenComparingLong(file ->
+                                -Objects.requireNonNull(file.lastWrite).event.event()))
                 .limit(MAX_FILES)
                 .toList();
-        long lastEvent = files.stream()
-                .mapToLong(file -> Objects.requireNonNull(file.lastWrite).event.event())
+        long lastEvent = disk.files().stream()
+                .mapToLong(file -> file.lastWrite == null ? -1 : file.lastWrite.event.event())
                 .filter(event -> event < disk.startEvent())
                 .max()
                 .orElse(-1);
         for (ServerFiles.File file : files) {
             Change write = Objects.requireNonNull(file.lastWrite);
             boolean isLast = write.event.event() == lastEvent && hasFailedAtStart(disk);
-            String text = write.clause + syncOf(write)
-                    + (file.lastRename == null ? "" : ", and " + file.lastRename.clause + " at " + seconds(file.lastRename.event.timeNanos()))
-                    + (isLast ? "; this is its last write before the restart" : "")
-                    + (file.readEvent < disk.startEvent() ? "" : "; its last process reads this file");
+            String text = write.clause
+                    + syncOf(write)
+                    + (file.lastRename == null
+                            ? ""
+                            : ", and " + file.lastRename.clause + " at " + seconds(file.lastRename.event.timeNanos()))
+                    + (isLast ? "; it writes nothing later before its restart" : "")
+                    + (file.readEvent < disk.startEvent() ? "" : "; it reads this file after its last start");
             add(isLast ? Rank.LAST_CHANGE : Rank.FILE, write.event, node, text + stack(write));
         }
     }
 
     /** A process that has gone on to replicate values did not fail because of what it found at its start. */
     private boolean hasFailedAtStart(ServerFiles disk) {
-        return trace.written().stream().flatMap(written -> written.receipts.stream()).noneMatch(receipt -> receipt.startEvent() == disk.startEvent());
+        return trace.written().stream()
+                .flatMap(written -> written.receipts.stream())
+                .noneMatch(receipt -> receipt.startEvent() == disk.startEvent());
     }
 
     /** Returns whether the simulated disk logged this line to describe a power failure. */
@@ -245,11 +316,16 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
     }
 
     private static List<String> holders(Written written, int node, long event) {
-        return written.copies.stream().filter(copy -> copy.node == node && copy.existsAfter(event)).map(copy -> copy.file.path).toList();
+        return written.copies.stream()
+                .filter(copy -> copy.node == node && copy.existsAfter(event))
+                .map(copy -> copy.file.path)
+                .toList();
     }
 
     private static String syncOf(Change change) {
-        return change.syncedNanos == ServerFiles.NEVER ? " (never synced)" : " (synced at " + seconds(change.syncedNanos) + ")";
+        return change.syncedNanos == ServerFiles.NEVER
+                ? " (never synced)"
+                : " (synced at " + seconds(change.syncedNanos) + ")";
     }
 
     private static String stack(Change change) {
@@ -260,8 +336,11 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
     /** Returns the innermost frames of the server's own code. */
     private static List<String> frames(Change change) {
         return change.stack.get().stream()
-                .filter(frame -> Stream.of("java.", "jdk.", "sun.", "dev.lockstep.").noneMatch(frame.getClassName()::startsWith))
-                .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "." + frame.getMethodName() + ":" + frame.getLineNumber())
+                .filter(frame ->
+                        Stream.of("java.", "jdk.", "sun.", "dev.lockstep.").noneMatch(frame.getClassName()::startsWith))
+                .map(frame ->
+                        frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                                + frame.getMethodName() + ":" + frame.getLineNumber())
                 .limit(MAX_FRAMES)
                 .toList();
     }
@@ -271,7 +350,8 @@ if (values().isEmpty() || rank == Rank.POWER_FAILURE || rank == Rank.LAST_CHANGE
     }
 
     private void add(Rank rank, ObservedEvent event, String clause) {
-        steps.add(new Step(rank, new Sentence(event.event(), event.timeNanos(), event.node(), name(event.node()) + " " + clause)));
+        steps.add(new Step(
+                rank, new Sentence(event.event(), event.timeNanos(), event.node(), name(event.node()) + " " + clause)));
     }
 
     private String name(int node) {

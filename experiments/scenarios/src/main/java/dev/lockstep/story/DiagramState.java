@@ -1,7 +1,7 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
 import com.google.common.collect.Sets;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
@@ -25,7 +25,8 @@ import java.util.function.ToIntFunction;
  * @param strings the paths and values that the variables refer to
  */
 record DiagramState(
-        long focus, long decisive,
+        long focus,
+        long decisive,
         List<Long> slice,
         List<Origin> origins,
         List<Integer> nodes,
@@ -65,7 +66,8 @@ record DiagramState(
                 .map(variable -> variable(variable, strings))
                 .toList();
         return new DiagramState(
-                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(), recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
+                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(),
+                recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
                 flow.origins().stream()
                         .map(origin -> new Origin(
@@ -86,12 +88,15 @@ record DiagramState(
     private static Map<Long, List<String>> notes(
             Recording recording, Set<Long> events, DataFlowText text, StateHistory state) {
         Map<Long, List<String>> notes = new TreeMap<>();
-List<Sentence> timeline = recording.timeline().isPresent() ? recording.trace().sentences() : List.of();
+        List<Sentence> timeline =
+                recording.timeline().isPresent() ? recording.trace().sentences() : List.of();
         for (long number : events) {
             Dispatch event = recording.graph().event(number);
             List<String> clauses = new ArrayList<>();
-timeline.stream().filter(sentence -> sentence.event() == number).forEach(sentence -> clauses.add(ContentText.truncated(sentence.text(), ContentText.MAX_LENGTH)));
-if (event != null && clauses.isEmpty()) {
+            timeline.stream()
+                    .filter(sentence -> sentence.event() == number)
+                    .forEach(sentence -> clauses.add(ContentText.truncated(sentence.text(), ContentText.MAX_LENGTH)));
+            if (event != null && clauses.isEmpty()) {
                 clauses.addAll(text.emitted(event));
                 clauses.addAll(text.notRestored(event));
             }

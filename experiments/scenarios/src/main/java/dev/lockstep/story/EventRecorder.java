@@ -125,6 +125,10 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     public void observe(long timeNanos, int node, ProtocolEvent payload) {
         if (payload instanceof LogLine line) {
             log.add(event, timeNanos, node, line, !isStopped);
+            // a whole server announces its role in its log
+            if (!isStopped) {
+                addRoleChanges(timeNanos);
+            }
             return;
         }
         // the kernel announces a start just before it counts that event
@@ -142,6 +146,10 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
             crashesAndRestarts.add(observed.number());
         }
         notables.add(observed);
+        addRoleChanges(timeNanos);
+    }
+
+    private void addRoleChanges(long timeNanos) {
         for (String role : roles.names()) {
             int holder = roles.nodeIn(role);
             Integer before = holders.put(role, holder);

@@ -13,8 +13,6 @@ final class LibraryLog {
     private final RingBuffer<ObservedEvent> entries;
     private long count;
 
-    
-
     LibraryLog(int capacity) {
         entries = new RingBuffer<>(capacity);
     }
@@ -28,9 +26,11 @@ final class LibraryLog {
     }
 
     /** Returns the stored lines in chronological order. */
-List<ObservedEvent> entries() { return entries.inOrder(); }
+    List<ObservedEvent> entries() {
+        return entries.inOrder();
+    }
 
-void clear() {
+    void clear() {
         entries.clear();
     }
 

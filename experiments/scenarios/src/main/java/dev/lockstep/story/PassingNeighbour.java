@@ -35,7 +35,8 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
         List<Fault> faults = scenario.faults().faults();
         List<FaultWindow> windows = recording.result().faults();
         List<Integer> latestFirst = IntStream.range(0, Math.min(faults.size(), windows.size()))
-                .filter(i -> windows.get(i).hadEffect() && Math.round(windows.get(i).fromSeconds() * 1e9) <= untilNanos)
+                .filter(i ->
+                        windows.get(i).hadEffect() && Math.round(windows.get(i).fromSeconds() * 1e9) <= untilNanos)
                 .boxed()
                 .sorted(Comparator.comparingDouble(i -> -windows.get(i).fromSeconds()))
                 .limit(MAX_REMOVALS)
@@ -55,7 +56,8 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
         return run("with seed " + (recording.seed() + 1), () -> scenario, recording.seed() + 1, recording);
     }
 
-    private static Optional<PassingNeighbour> run(String difference, Supplier<Scenario> scenario, long seed, Recording recording) {
+    private static Optional<PassingNeighbour> run(
+            String difference, Supplier<Scenario> scenario, long seed, Recording recording) {
         Map<String, Set<Integer>> loggers = new TreeMap<>();
         Observer observer = (timeNanos, node, event) -> {
             if (event instanceof LogLine line && recording.isInFailedGroup(node)) {
@@ -63,7 +65,9 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
             }
         };
         try {
-            return Runner.prepare(scenario.get(), seed, List.of(observer)).findViolation(recording.cancellation()).isPresent()
+            return Runner.prepare(scenario.get(), seed, List.of(observer))
+                            .findViolation(recording.cancellation())
+                            .isPresent()
                     ? Optional.empty()
                     : Optional.of(new PassingNeighbour(difference, loggers));
         } catch (InvalidInputException dependsOnFault) {
@@ -73,7 +77,8 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
 
     /** Returns the logger and the first line of the message, without the words that contain digits. */
     static String kindOf(LogLine line) {
-        return line.logger() + " " + line.text().lines().findFirst().orElse("").replaceAll("(?<!\\S)[^\\s\\d]*+\\d\\S*+", "#");
+        return line.logger() + " "
+                + line.text().lines().findFirst().orElse("").replaceAll("(?<!\\S)[^\\s\\d]*+\\d\\S*+", "#");
     }
 
     /** Returns the nodes that logged a line of this kind. */

@@ -1,21 +1,21 @@
 package dev.lockstep.story;
 
-import dev.lockstep.check.FailedCode;
-import dev.lockstep.scenario.Capabilities;
-import dev.lockstep.hosting.ApplicationEvent;
-import dev.lockstep.hosting.AssertionEvent;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.hosting.AssertionEvent;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Telling;
+import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Run;
@@ -67,10 +67,9 @@ public final class Recording {
     private final Supplier<ViolationScope> scope = Suppliers.memoize(this::findScope);
     private final Supplier<EventGraph> graph = Suppliers.memoize(() -> new EventGraph(recorder()));
     private final Supplier<IndexEvents> indexEvents = Suppliers.memoize(() -> new IndexEvents(this, scope().indexes()));
-    private final Supplier<Story> trace =
-            Suppliers.memoize(() -> build(usualSentences()));
-private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
-private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this::findTimeline);
+    private final Supplier<Story> trace = Suppliers.memoize(() -> build(usualSentences()));
+    private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
+    private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this::findTimeline);
     private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
     private final Digests digests = Digests.of(() -> Lists.transform(graph().dispatches(), Dispatch::content));
     private final EventFormatter formatter;
@@ -253,36 +252,54 @@ private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this
     }
 
     private Story build(int sentences) {
-return timeline().map(found -> found.story(sentences)).orElseGet(() -> CausalTraceBuilder.of(this).build(sentences));
-}
+        return timeline()
+                .map(found -> found.story(sentences))
+                .orElseGet(() -> CausalTraceBuilder.of(this).build(sentences));
+    }
 
-/** Returns the default length of the causal trace. */
-@Internal
-public int usualSentences() { return timeline().isPresent() ? DataTimeline.USUAL_SENTENCES : Story.USUAL_SENTENCES; }
+    /** Returns the default length of the causal trace. */
+    @Internal
+    public int usualSentences() {
+        return timeline().isPresent() ? DataTimeline.USUAL_SENTENCES : Story.USUAL_SENTENCES;
+    }
 
-/** Returns the headline and the notes that precede the timeline of a failure of whole servers; empty for other runs. */
-@Internal
-public List<String> summary() { return timeline().map(DataTimeline::summary).orElse(List.of()); }
+    /** Returns the headline and the notes that precede the timeline of a failure of whole servers; empty for other runs. */
+    @Internal
+    public List<String> summary() {
+        return timeline().map(DataTimeline::summary).orElse(List.of());
+    }
 
-/** Returns the timeline that replaces the causal trace, if whole servers failed. */
-Optional<DataTimeline> timeline() { return timeline.get(); }
+    /** Returns the timeline that replaces the causal trace, if whole servers failed. */
+    Optional<DataTimeline> timeline() {
+        return timeline.get();
+    }
 
-private Optional<DataTimeline> findTimeline() {
-return violation == null ? Optional.empty() : bytes().map(found -> new DataTimeline(this, violation, found));
-}
+    private Optional<DataTimeline> findTimeline() {
+        return violation == null ? Optional.empty() : bytes().map(found -> new DataTimeline(this, violation, found));
+    }
 
-/** Returns where the written values went, if the run is one of whole servers and can be repeated. */
-Optional<ByteTrace> bytes() { return bytes.get(); }
+    /** Returns where the written values went, if the run is one of whole servers and can be repeated. */
+    Optional<ByteTrace> bytes() {
+        return bytes.get();
+    }
 
-/** An application's own events explain more than its bytes, unless they have no part in the violation. */
-private Optional<ByteTrace> followBytes() {
-boolean isApplication = scope().facts().keys().isEmpty() && recorder.notables().inOrder().stream().anyMatch(observed -> observed.payload() instanceof ApplicationEvent || observed.payload() instanceof AssertionEvent);
-boolean hangs = violation != null && violation.facts().rule().equals(FailedCode.NEVER_RETURNS);
-return progress == null || hangs || isApplication || Capabilities.of(Protocols.named(scenario().protocol())).isStateVisible()
-? Optional.empty() : Optional.ofNullable(ByteTrace.of(this));
-}
+    /** An application's own events explain more than its bytes, unless they have no part in the violation. */
+    private Optional<ByteTrace> followBytes() {
+        boolean isApplication = scope().facts().keys().isEmpty()
+                && recorder.notables().inOrder().stream()
+                        .anyMatch(observed -> observed.payload() instanceof ApplicationEvent
+                                || observed.payload() instanceof AssertionEvent);
+        boolean hangs = violation != null && violation.facts().rule().equals(FailedCode.NEVER_RETURNS);
+        return progress == null
+                        || hangs
+                        || isApplication
+                        || Capabilities.of(Protocols.named(scenario().protocol()))
+                                .isStateVisible()
+                ? Optional.empty()
+                : Optional.ofNullable(ByteTrace.of(this));
+    }
 
-/** Returns the causal trace at its default length, without the {@link #details}. */
+    /** Returns the causal trace at its default length, without the {@link #details}. */
     Story trace() {
         return trace.get();
     }

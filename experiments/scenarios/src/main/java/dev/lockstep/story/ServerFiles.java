@@ -70,6 +70,7 @@ final class ServerFiles implements FileListener {
         String path;
         long size;
         long readEvent;
+        boolean isDeleted;
 
         @Nullable
         Change lastWrite;
@@ -134,9 +135,11 @@ final class ServerFiles implements FileListener {
         return hasLostPower;
     }
 
-    boolean isDown() { return crash != null; }
+    boolean isDown() {
+        return crash != null;
+    }
 
-void crashed(DiskFate fate) {
+    void crashed(DiskFate fate) {
         if (!hasLostPower) {
             hasLostPower = fate != DiskFate.KEEP;
             String clause = fate == DiskFate.WIPE ? "loses its disk" : hasLostPower ? "loses power" : "is down";
@@ -175,7 +178,11 @@ void crashed(DiskFate fate) {
             File file = entry.getValue();
             if (!paths.containsKey(entry.getKey())) {
                 byInode.remove(entry.getKey());
-                remove(file, change(Cause.DELETION, (paths.containsValue(file.path) ? "replaces " : "deletes ") + file.path));
+                remove(
+                        file,
+                        change(
+                                Cause.DELETION,
+                                (paths.containsValue(file.path) ? "replaces " : "deletes ") + file.path));
             }
         }
         paths.forEach((inode, path) -> {
@@ -188,7 +195,7 @@ void crashed(DiskFate fate) {
                 addState(file, now.get());
             } else if (!file.path.equals(path)) {
                 states.add(new FileState(now.get().event(), file.path, null, 0, 0, true));
-                file.lastRename = change(Cause.CALL, "renames " + file.path + " to " + path);
+                file.lastRename = change(Cause.CALL, "renames it to " + path);
                 file.path = path;
                 addState(file, now.get());
             }
@@ -203,7 +210,10 @@ void crashed(DiskFate fate) {
         } else if (file != null) {
             Change change = switch (call) {
                 case STORE -> new Change(now.get(), Cause.CALL, "has stored into the mapped " + file.path, List::of);
-                case RESIZE -> change(Cause.CALL, (from < file.size ? "truncates " : "extends ") + file.path + " to " + from + " bytes");
+                case RESIZE ->
+                    change(
+                            Cause.CALL,
+                            (from < file.size ? "truncates " : "extends ") + file.path + " to " + from + " bytes");
                 default -> change(Cause.CALL, "writes to " + file.path);
             };
             scan(inode, file, from, to, change);
@@ -222,7 +232,8 @@ void crashed(DiskFate fate) {
         List<Change> covered = List.copyOf(file.unsynced);
         long size = file.size;
         return () -> {
-            covered.forEach(change -> change.syncedNanos = Math.min(change.syncedNanos, now.get().timeNanos()));
+            covered.forEach(change ->
+                    change.syncedNanos = Math.min(change.syncedNanos, now.get().timeNanos()));
             file.unsynced.removeIf(change -> change.syncedNanos != NEVER);
             file.syncedSize = size;
             if (byInode.containsKey(inode)) {
@@ -271,6 +282,7 @@ void crashed(DiskFate fate) {
     }
 
     private void remove(File file, Change change) {
+        file.isDeleted = change.cause == Cause.DELETION;
         List.copyOf(file.matches.values()).forEach(match -> release(file, match, change));
         states.add(new FileState(change.event.event(), file.path, null, 0, 0, true));
     }
@@ -283,7 +295,12 @@ void crashed(DiskFate fate) {
 
     private void addState(File file, Dispatch event) {
         states.add(new FileState(
-                event.event(), file.path, file, file.size, Math.min(file.size, file.syncedSize), file.unsynced.isEmpty()));
+                event.event(),
+                file.path,
+                file,
+                file.size,
+                Math.min(file.size, file.syncedSize),
+                file.unsynced.isEmpty()));
     }
 
     private Change change(Cause cause, String clause) {

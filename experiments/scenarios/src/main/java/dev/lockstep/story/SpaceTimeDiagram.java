@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import org.jspecify.annotations.Nullable;
 import com.google.common.hash.Hashing;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
@@ -17,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders a run as one self-contained HTML page: its causal slice, the state of the nodes, the causal trace and a
@@ -47,7 +47,10 @@ final class SpaceTimeDiagram {
     static String html(Recording recording, int events) {
         String details = details(recording.details());
         String log = log(recording.diagramLog());
-        String story = story(recording.trace(), recording.violation() != null, recording.timeline().map(DataTimeline::decisive).orElse(null));
+        String story = story(
+                recording.trace(),
+                recording.violation() != null,
+                recording.timeline().map(DataTimeline::decisive).orElse(null));
         DiagramData data = DiagramData.of(
                 recording, events, MAX_BYTES - (details + log + story).getBytes(StandardCharsets.UTF_8).length);
         String script = SCRIPTS.stream()
@@ -58,8 +61,19 @@ final class SpaceTimeDiagram {
                 .replace("{title}", escaped(recording.result().scenario()))
                 .replace("{subtitle}", escaped(subtitle(recording, data.window())))
                 .replace("{verdict}", verdict(recording))
-                .replace("{heading}", recording.violation() == null ? "Main events" : recording.summary().isEmpty() ? "Causal trace" : escaped(recording.summary().get(0)))
-.replace("{notes}", recording.summary().stream().skip(1).map(note -> "<p>" + escaped(note) + "</p>\n").collect(Collectors.joining()))
+                .replace(
+                        "{heading}",
+                        recording.violation() == null
+                                ? "Main events"
+                                : recording.summary().isEmpty()
+                                        ? "Causal trace"
+                                        : escaped(recording.summary().get(0)))
+                .replace(
+                        "{notes}",
+                        recording.summary().stream()
+                                .skip(1)
+                                .map(note -> "<p>" + escaped(note) + "</p>\n")
+                                .collect(Collectors.joining()))
                 .replace("{omissions}", omissions(data.omissions()))
                 .replace("{conflict}", details)
                 .replace("{log}", log)
@@ -139,7 +153,10 @@ final class SpaceTimeDiagram {
                     .append(sentence.timeNanos())
                     .append("\"><time>")
                     .append(sentence.seconds())
-                    .append((hasViolation && i == last) || sentence.equals(decisive) ? "</time><span class=\"bad\">" : "</time><span>")
+                    .append(
+                            (hasViolation && i == last) || sentence.equals(decisive)
+                                    ? "</time><span class=\"bad\">"
+                                    : "</time><span>")
                     .append(escaped(ContentText.truncated(sentence.text(), MAX_TEXT_LENGTH)))
                     .append("</span></button></li>\n");
         }

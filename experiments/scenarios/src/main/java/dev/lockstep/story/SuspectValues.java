@@ -59,10 +59,15 @@ record SuspectValues(List<Written> values, List<Read> reads) {
     private static Stream<Written> exposedBy(List<Read> reads, Recording recording, ByteTrace trace) {
         List<Written> latestFirst = Lists.reverse(trace.written().stream()
                 .filter(written -> written.operation.key().equals(reads.get(0).key()))
-                .filter(written -> written.invocation.timeNanos() <= reads.get(0).timeNanos())
+                .filter(written ->
+                        written.invocation.timeNanos() <= reads.get(0).timeNanos())
                 .toList());
-        List<Written> returned = latestFirst.stream().filter(written -> reads.stream().anyMatch(read -> returns(read, written))).toList();
-        List<Written> lacked = latestFirst.stream().filter(written -> !reads.stream().allMatch(read -> returns(read, written))).toList();
+        List<Written> returned = latestFirst.stream()
+                .filter(written -> reads.stream().anyMatch(read -> returns(read, written)))
+                .toList();
+        List<Written> lacked = latestFirst.stream()
+                .filter(written -> !reads.stream().allMatch(read -> returns(read, written)))
+                .toList();
         List<Long> conflicting = recording.conflict().stream()
                 .flatMap(conflict -> conflict.operations().stream())
                 .map(LoggedOperation::id)
@@ -72,9 +77,15 @@ record SuspectValues(List<Written> values, List<Read> reads) {
                 .filter(returned::contains)
                 .sorted(Comparator.comparing(written -> written.acknowledgement != null))
                 .toList());
-        lacked.stream().filter(written -> named.contains(written.operationId())).limit(1).forEach(ordered::add);
+        lacked.stream()
+                .filter(written -> named.contains(written.operationId()))
+                .limit(1)
+                .forEach(ordered::add);
         if (ordered.isEmpty() && conflicting.isEmpty()) {
-            lacked.stream().filter(written -> written.acknowledgement != null).limit(1).forEach(ordered::add);
+            lacked.stream()
+                    .filter(written -> written.acknowledgement != null)
+                    .limit(1)
+                    .forEach(ordered::add);
         }
         return Stream.concat(ordered.stream(), returned.stream());
     }
@@ -108,12 +119,17 @@ record SuspectValues(List<Written> values, List<Read> reads) {
         return trace.written().stream()
                 .filter(written -> written.invocation.timeNanos() < settledNanos && servers > 1)
                 .filter(written -> {
-                    long holders = written.copies.stream().filter(copy -> copy.removed == null).map(copy -> copy.node).distinct().count();
+                    long holders = written.copies.stream()
+                            .filter(copy -> copy.removed == null)
+                            .map(copy -> copy.node)
+                            .distinct()
+                            .count();
                     return written.acknowledgement == null
                             ? holders == 1
                             : holders < servers
                                     && !written.copies.isEmpty()
-                                    && written.invocation.timeNanos() >= overwritten.getOrDefault(written.operation.key(), 0L);
+                                    && written.invocation.timeNanos()
+                                            >= overwritten.getOrDefault(written.operation.key(), 0L);
                 })
                 .sorted(Comparator.comparing(written -> written.copies.stream()
                         .allMatch(copy -> copy.removed == null || copy.removed.cause == ServerFiles.Cause.DELETION)));

@@ -48,9 +48,11 @@ final class WrittenValues {
             this.invocation = invocation;
         }
 
-        long operationId() { return ((ClientEvent) invocation.payload()).operationId(); }
+        long operationId() {
+            return ((ClientEvent) invocation.payload()).operationId();
+        }
 
-String name() {
+        String name() {
             return OperationText.value(value);
         }
 

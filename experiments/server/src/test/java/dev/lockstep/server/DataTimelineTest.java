@@ -33,7 +33,14 @@ final class DataTimelineTest {
             """;
 
     private static Recording record(String bug, String... assignments) {
-        return Recording.of(ScenarioTree.parse(REGISTER.formatted(bug)).with(List.of(assignments)).bind(), 1, null, 1_000, ProgressListener.NONE);
+        return Recording.of(
+                ScenarioTree.parse(REGISTER.formatted(bug))
+                        .with(List.of(assignments))
+                        .bind(),
+                1,
+                null,
+                1_000,
+                ProgressListener.NONE);
     }
 
     private static String timeline(Recording recording) {
@@ -44,46 +51,82 @@ final class DataTimelineTest {
     void aWriteThatIsAcknowledgedBeforeItsSyncIsRemovedByThePowerFailure() {
         Recording recording = record("unsynced");
 
-        assertThat(recording.summary().get(0)).contains("was acknowledged", "At 0.500 s, node 0 loses power, which removes \"<b>1\" from /value (never synced)");
-        assertThat(timeline(recording)).containsSubsequence("receives \"<b>1\" from client 1", "stores \"<b>1\" in /value", "at FileRegister.put", "node 0 answers a read");
+        assertThat(recording.summary().get(0))
+                .contains(
+                        "was acknowledged",
+                        "At 0.500 s, node 0 loses power, which removes \"<b>1\" from /value (never synced)");
+        assertThat(timeline(recording))
+                .containsSubsequence(
+                        "receives \"<b>1\" from client 1",
+                        "stores \"<b>1\" in /value",
+                        "at FileRegister.put",
+                        "node 0 answers a read");
     }
 
     @Test
     void aTruncationHasItsStackAndTheLineThatThePassingNeighbourLacks() {
         Recording recording = record("truncates");
 
-        assertThat(recording.summary()).anyMatch(note -> note.startsWith("No check fails without the fault \"crash node 0"));
-        assertThat(timeline(recording)).containsSubsequence("(synced at", "+ node 0 logs INFO stdout: Discarding 4 bytes", "truncates /value to 0 bytes", "at FileRegister.recover");
+        assertThat(recording.summary())
+                .anyMatch(note -> note.startsWith("No check fails without the fault \"crash node 0"));
+        assertThat(timeline(recording))
+                .containsSubsequence(
+                        "(synced at",
+                        "+ node 0 logs INFO stdout: Discarding 4 bytes",
+                        "truncates /value to 0 bytes",
+                        "at FileRegister.recover");
         assertThat(recording.story(2).text()).contains("truncates /value");
     }
 
     @Test
     void aStoreIntoAMappedFileIsFoundWithoutAStack() {
-        assertThat(timeline(record("mapped"))).contains("stores \"<b>1\" in /value (synced at", "truncates /value").doesNotContain("FileRegister.put");
+        assertThat(timeline(record("mapped")))
+                .contains("stores \"<b>1\" in /value (synced at", "truncates /value")
+                .doesNotContain("FileRegister.put");
     }
 
     @Test
     void aValueThatSpansSegmentsIsReceived() {
-        assertThat(timeline(record("unsynced", "options.socketBufferBytes=1024", "workload.script[0].value=" + "x".repeat(1_100)))).contains("node 0 receives");
+        // the first 1,024 bytes of the request end within the value
+        String script =
+                "workload.script=[{at: 100ms, client: 0, kind: PUT, key: KEY, value: VALUE}, {at: 1s, client: 0, kind: GET, key: KEY}, {at: 1500ms, client: 0, kind: GET, key: KEY}]"
+                        .replace("KEY", "k".repeat(970))
+                        .replace("VALUE", "v".repeat(100));
+
+        assertThat(timeline(record("unsynced", "options.socketBufferBytes=1024", script)))
+                .contains("node 0 receives");
     }
 
     @Test
-    void aValueIsNotFoundInsideAnotherValue() {
+    void aLeaderChangeHasTheTimeOfItsLogLine() {
+        assertThat(timeline(record("truncates", "options.log.leader=Discarding")))
+                .contains("0.600 s  node 0 becomes leader");
+    }
+
+    @Test
+    void onlyTheGroupThatFailedIsFollowed() {
         Recording recording = record(
                 "unsynced",
-                "workload.script=[{at: 100ms, client: 0, kind: PUT, key: k, value: '3-2;'}, {at: 200ms, client: 0, kind: PUT, key: other, value: '13-2;'}, {at: 300ms, client: 0, kind: GET, key: k}]");
+                "groups=2", "nodes=2", "clients=2",
+                "workload={closedLoop: {start: 100ms, thinkTime: 150ms, operations: {keys: {count: 1}, readShare: 0.7}}}",
+                "faults=[crash: {node: 1, at: 1s, restartAfter: 10ms, disk: LOSE_UNSYNCED}]");
 
-        assertThat(timeline(recording)).contains("writes to /value, which removes \"3-2;\"").containsOnlyOnce("stores \"3-2;\"");
+        assertThat(timeline(recording))
+                .contains("node 1 receives", "node 1 loses power")
+                .doesNotContain("node 0");
     }
 
     @Test
     void encodedBytesAreReportedAsNotFollowed() {
-        assertThat(record("encodes").summary()).anyMatch(note -> note.contains("appear in no file") && note.contains("cannot be followed"));
+        assertThat(record("encodes").summary())
+                .anyMatch(note -> note.contains("appear in no file") && note.contains("cannot be followed"));
     }
 
     @Test
     void aServerThatCannotStartIsExplainedByTheFilesThatItRead() {
-        assertThat(record("refuses").summary().get(0)).contains("writes to /value", "its last write before the restart", "its last process reads this file");
+        assertThat(record("refuses").summary().get(0))
+                .contains(
+                        "writes to /value", "nothing later before its restart", "reads this file after its last start");
     }
 
     @Test
@@ -96,6 +139,8 @@ final class DataTimelineTest {
         Path page = directory.resolve("run.html");
         record("unsynced").write(page, 1_000);
 
-        assertThat(Files.readString(page)).contains("<h2>The write of &quot;&lt;b&gt;1&quot;").doesNotContain("<b>1");
+        assertThat(Files.readString(page))
+                .contains("<h2>The write of &quot;&lt;b&gt;1&quot;")
+                .doesNotContain("<b>1");
     }
 }

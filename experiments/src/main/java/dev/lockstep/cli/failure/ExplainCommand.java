@@ -11,7 +11,6 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
-import dev.lockstep.story.Story;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,13 +34,18 @@ public final class ExplainCommand extends Subcommand {
     @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
     private Path file = Path.of("");
 
-    @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16, and 34 for whole servers.") private @Nullable Integer sentences;
+    @Option(
+            names = "--sentences",
+            paramLabel = "N",
+            description = "Maximum number of sentences. Default: 16, and 34 for whole servers.")
+    private @Nullable Integer sentences;
 
     @Option(
             names = "--steps",
             paramLabel = "N",
             description =
-                    "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30, and 0 for whole servers.") private @Nullable Integer steps;
+                    "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30, and 0 for whole servers.")
+    private @Nullable Integer steps;
 
     @Option(
             names = "--log-lines",
@@ -59,7 +63,10 @@ public final class ExplainCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        if (sentences != null) { OptionValues.requirePositive("--sentences", sentences); } if (steps != null && steps < 0) {
+        if (sentences != null) {
+            OptionValues.requirePositive("--sentences", sentences);
+        }
+        if (steps != null && steps < 0) {
             throw new InvalidInputException("--steps " + steps + " must be at least 0");
         }
         picture.validate();
@@ -97,16 +104,20 @@ public final class ExplainCommand extends Subcommand {
     }
 
     /** The timeline of whole servers includes the steps and log lines that matter, so more are printed only on request. */
-private void print(Recording recording, int logLimit) {
-List<String> summary = recording.summary();
-summary.forEach(session.out()::println);
-session.out().print((summary.isEmpty() ? "" : "\n") + recording.story(sentences == null ? recording.usualSentences() : sentences).text());
-int stepLimit = steps != null ? steps : summary.isEmpty() ? DEFAULT_STEPS : 0;
-printSection(stepLimit == 0 ? List.of() : recording.dataFlow(stepLimit));
-printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
-}
+    private void print(Recording recording, int logLimit) {
+        List<String> summary = recording.summary();
+        summary.forEach(session.out()::println);
+        session.out()
+                .print((summary.isEmpty() ? "" : "\n")
+                        + recording
+                                .story(sentences == null ? recording.usualSentences() : sentences)
+                                .text());
+        int stepLimit = steps != null ? steps : summary.isEmpty() ? DEFAULT_STEPS : 0;
+        printSection(stepLimit == 0 ? List.of() : recording.dataFlow(stepLimit));
+        printSection(recording.log(summary.isEmpty() || logLines != null ? logLimit : 0));
+    }
 
-private void printSection(List<String> lines) {
+    private void printSection(List<String> lines) {
         if (!lines.isEmpty()) {
             session.out().println();
             lines.forEach(session.out()::println);

@@ -1,8 +1,8 @@
 package dev.lockstep.threads;
 
-import dev.lockstep.node.FileListener;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -43,7 +43,7 @@ final class NodePort implements GuestServices, FileHost {
     private final @Nullable DurableEvents durableEvents;
 
     private final Storage hostStorage;
-private final @Nullable FileListener listener;
+    private final @Nullable FileListener listener;
     private @Nullable Storage storage;
     private @Nullable NodeContext callback;
     private boolean isExiting;
@@ -62,7 +62,7 @@ private final @Nullable FileListener listener;
 
     NodePort(NodeContext context, GuestProgram program, Timer writeback) {
         id = context.id();
-listener = context.hostServices().fileListener();
+        listener = context.hostServices().fileListener();
         hostStorage = ForwardingStorage.ofHost(context.storage());
         toHost = Boundary.toHost(program.hostLoader());
         // an earlier incarnation may have left writes that are not durable
@@ -228,9 +228,13 @@ listener = context.hostServices().fileListener();
         return ClassPathFiles.current();
     }
 
-    @Override public @Nullable FileListener listener() { return listener; }
+    @Override
+    public @Nullable FileListener listener() {
+        return listener;
+    }
 
-@Override public long listingSalt() {
+    @Override
+    public long listingSalt() {
         Incarnation incarnation = Incarnation.current();
         return RuntimeFeature.COMPLETE_JDK.isIn(incarnation.revision()) ? incarnation.hashSalt() : 0;
     }

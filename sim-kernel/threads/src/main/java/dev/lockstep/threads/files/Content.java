@@ -50,9 +50,12 @@ final class Content {
     }
 
     /** Returns the first offset from this one on that is in an allocated page, or {@link Long#MAX_VALUE}. */
-long nextData(long offset) { Long page = pages.ceilingKey(offset - offset % PAGE_BYTES); return page == null ? Long.MAX_VALUE : Math.max(page, offset); }
+    long nextData(long offset) {
+        Long page = pages.ceilingKey(offset - offset % PAGE_BYTES);
+        return page == null ? Long.MAX_VALUE : Math.max(page, offset);
+    }
 
-/** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
+    /** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
     int read(long offset, ByteBuffer target) {
         if (source != null) {
             return source.read(offset, target);

@@ -40,9 +40,11 @@ public interface FileHost {
     }
 
     /** Returns the listener for the files, or null. */
-default @Nullable FileListener listener() { return null; }
+    default @Nullable FileListener listener() {
+        return null;
+    }
 
-/** Returns the salt of the hash that orders directory listings, or 0 to sort them by name. */
+    /** Returns the salt of the hash that orders directory listings, or 0 to sort them by name. */
     default long listingSalt() {
         return 0;
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.threads.files;
 
-import java.util.Objects;
 import dev.lockstep.threads.files.FileChange.CreateDirectory;
 import dev.lockstep.threads.files.FileChange.CreateFile;
 import dev.lockstep.threads.files.FileChange.CreateSymbolicLink;
@@ -15,6 +14,7 @@ import dev.lockstep.threads.files.FileChange.WriteFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,9 +48,11 @@ final class FileTree {
     }
 
     /** Returns the content of an inode that has a name. */
-Content contentOf(long inode) { return Objects.requireNonNull(inodes.get(inode)).content; }
+    Content contentOf(long inode) {
+        return Objects.requireNonNull(inodes.get(inode)).content;
+    }
 
-long unusedId() {
+    long unusedId() {
         return lastId + 1;
     }
 

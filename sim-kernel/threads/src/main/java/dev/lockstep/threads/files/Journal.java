@@ -1,6 +1,5 @@
 package dev.lockstep.threads.files;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.node.FileListener;
 import dev.lockstep.node.FileListener.Call;
 import dev.lockstep.node.ForwardingStorage;
@@ -8,6 +7,7 @@ import dev.lockstep.node.Storage;
 import dev.lockstep.threads.files.FileChange.FileCheckpoint;
 import dev.lockstep.threads.files.FileChange.WriteFile;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the changes of a {@link FileTree}, in order, to the log in the node's storage.
@@ -26,7 +26,7 @@ final class Journal {
 
     private final FileTree tree = new FileTree();
     private final FileHost host;
-private final @Nullable ObservedFiles observed;
+    private final @Nullable ObservedFiles observed;
     /** The approximate memory used by the records in the log. */
     private long retainedBytes;
 
@@ -38,9 +38,11 @@ private final @Nullable ObservedFiles observed;
                 apply(change);
             }
         }
-FileListener listener = host.listener();
-observed = listener == null ? null : new ObservedFiles(tree, listener);
-if (observed != null) { observed.listener().mounted(observed); }
+        FileListener listener = host.listener();
+        observed = listener == null ? null : new ObservedFiles(tree, listener);
+        if (observed != null) {
+            observed.listener().mounted(observed);
+        }
     }
 
     FileTree tree() {
@@ -57,8 +59,11 @@ if (observed != null) { observed.listener().mounted(observed); }
         record(change, ForwardingStorage::ofHost, Call.STORE);
     }
 
-    private void record(FileChange change, UnaryOperator<Storage> target, Call writing) { apply(change);
-if (observed != null) { observed.changed(change, writing); }
+    private void record(FileChange change, UnaryOperator<Storage> target, Call writing) {
+        apply(change);
+        if (observed != null) {
+            observed.changed(change, writing);
+        }
         host.write(storage -> target.apply(storage).append(change, change.sizeBytes()));
         if (retainedBytes > 2 * tree.liveBytes() + SLACK_BYTES) {
             compact(target);

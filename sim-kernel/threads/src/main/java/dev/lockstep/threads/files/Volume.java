@@ -252,17 +252,21 @@ final class Volume {
         requireDisk(false);
         mappings.collect(inode, from, to);
         FileListener listener = host.listener();
-Runnable completion = listener == null ? () -> {} : listener.syncing(inode.id);
-host.sync(inode.id);
-completion.run(); }
+        Runnable completion = listener == null ? () -> {} : listener.syncing(inode.id);
+        host.sync(inode.id);
+        completion.run();
+    }
 
-/** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
-int read(Inode inode, long offset, ByteBuffer target) {
-mappings.collect(inode);
-int count = inode.content.read(offset, target);
-FileListener listener = host.listener();
-if (listener != null) { listener.called(FileListener.Call.READ, inode.id, offset, offset + count); }
-return count; }
+    /** Reads until the buffer is full or the file ends, and returns the number of bytes read. */
+    int read(Inode inode, long offset, ByteBuffer target) {
+        mappings.collect(inode);
+        int count = inode.content.read(offset, target);
+        FileListener listener = host.listener();
+        if (listener != null) {
+            listener.called(FileListener.Call.READ, inode.id, offset, offset + count);
+        }
+        return count;
+    }
 
     boolean isInterrupted() {
         return host.isInterrupted();

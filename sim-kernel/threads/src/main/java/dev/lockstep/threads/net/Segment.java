@@ -109,11 +109,18 @@ public final class Segment implements SocketMessage {
         return data.clone();
     }
 
-    @Override public boolean opensStream() { return kind == Kind.SYN || kind == Kind.SYN_ACK; }
+    @Override
+    public boolean opensStream() {
+        return kind == Kind.SYN || kind == Kind.SYN_ACK;
+    }
 
-@Override public long streamOffset() { return sequence; }
+    @Override
+    public long streamOffset() {
+        return sequence;
+    }
 
-@Override public String ports() {
+    @Override
+    public String ports() {
         return flow.fromPort + ">" + flow.toPort;
     }
 
