@@ -107,9 +107,11 @@ final class DataTimelineTest {
     void onlyTheGroupThatFailedIsFollowed() {
         Recording recording = record(
                 "unsynced",
-                "groups=2", "nodes=2", "clients=2",
-                "workload={closedLoop: {start: 100ms, thinkTime: 150ms, operations: {keys: {count: 1}, readShare: 0.7}}}",
-                "faults=[crash: {node: 1, at: 1s, restartAfter: 10ms, disk: LOSE_UNSYNCED}]");
+                "groups=2",
+                "nodes=2",
+                "clients=2",
+                "workload.script=[{at: 100ms, client: 1, kind: PUT, key: k, value: value}, {at: 1s, client: 1, kind: GET, key: k}, {at: 1500ms, client: 1, kind: GET, key: k}]",
+                "faults=[crash: {node: 1, at: 500ms, restartAfter: 100ms, disk: LOSE_UNSYNCED}]");
 
         assertThat(timeline(recording))
                 .contains("node 1 receives", "node 1 loses power")
