@@ -43,7 +43,8 @@ record DataFlow(
                         .toList();
         TreeSet<Long> events = new TreeSet<>();
         Iterables.concat(slice, recording.latest(stateEvents)).forEach(event -> events.add(event.event()));
-        StateHistory state = bytes.state(events, timeline == null ? List.of() : timeline.values());
+        StateHistory state = StateReplay.withOmissions(
+                bytes.state(events, timeline == null ? List.of() : timeline.values()), recording);
         return new DataFlow(values, List.of(), slice, state, new KeyFields(state, recording.cluster()));
     }
 

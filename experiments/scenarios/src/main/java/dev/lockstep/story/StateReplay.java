@@ -82,7 +82,8 @@ final class StateReplay implements DispatchListener {
         return withOmissions(recorder.history(), recording);
     }
 
-    private static StateHistory withOmissions(StateHistory history, Recording recording) {
+    /** Adds to a history which events and nodes it lacks. */
+    static StateHistory withOmissions(StateHistory history, Recording recording) {
         long events = recording.result().events();
         int nodes = recording.cluster().size();
         if (history.events().size() < events) {
