@@ -292,6 +292,9 @@ final class DataSteps {
         for (ServerFiles.File file : files) {
             Change write = Objects.requireNonNull(file.lastWrite);
             boolean isLast = write.event.event() == lastEvent && hasFailedAtStart(disk);
+            if (!isLast && affectsValues(write)) {
+                continue;
+            }
             String text = write.clause
                     + syncOf(write)
                     + (file.lastRename == null
@@ -301,6 +304,13 @@ final class DataSteps {
                     + (file.readEvent < disk.startEvent() ? "" : "; it reads this file after its last start");
             add(isLast ? Rank.LAST_CHANGE : Rank.FILE, write.event, node, text + stack(write));
         }
+    }
+
+    /** Returns whether a change is already a step of a suspect value. */
+    private boolean affectsValues(Change change) {
+        return values().stream()
+                .flatMap(written -> written.copies.stream())
+                .anyMatch(copy -> change.equals(copy.written) || change.equals(copy.removed));
     }
 
     /** A process that has gone on to replicate values did not fail because of what it found at its start. */
