@@ -13,6 +13,7 @@ import dev.lockstep.machine.StorageHost;
 import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.DiagnosticEvent;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.HostServices;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,7 @@ final class Callback implements NodeContext, StorageHost {
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
     private @Nullable TriggerPoints points;
+    private IntFunction<@Nullable FileListener> fileListeners = id -> null;
 
     private int node = NO_NODE;
     private long startNanos;
@@ -89,6 +92,10 @@ final class Callback implements NodeContext, StorageHost {
 
     void reportTo(TriggerPoints points) {
         this.points = points;
+    }
+
+    void listenToFiles(IntFunction<@Nullable FileListener> listeners) {
+        fileListeners = listeners;
     }
 
     void ensureNodes(int count) {
@@ -355,6 +362,11 @@ final class Callback implements NodeContext, StorageHost {
         @Override
         public OptionalLong randomKey(Purpose purpose) {
             return OptionalLong.of(DrawKeys.nodeDraw(seed, node, purpose, 0));
+        }
+
+        @Override
+        public @Nullable FileListener fileListener() {
+            return fileListeners.apply(node);
         }
 
         @Override

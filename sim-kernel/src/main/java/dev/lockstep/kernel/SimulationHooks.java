@@ -9,6 +9,7 @@ import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.SocketStack;
 import dev.lockstep.node.Storage;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +122,11 @@ public final class SimulationHooks {
     /** Passes the name and condition of each "sometimes" assertion that a node evaluates to this listener. */
     public void onSometimes(BiConsumer<String, Boolean> listener) {
         loop.all().forEach(partition -> partition.callback.onSometimes(listener));
+    }
+
+    /** Gives the guests that start from now on a listener for their files, by node. */
+    public void listenToFiles(IntFunction<@Nullable FileListener> listeners) {
+        loop.all().forEach(partition -> partition.callback.listenToFiles(listeners));
     }
 
     // Inspecting the run

@@ -1,6 +1,7 @@
 package dev.lockstep.node;
 
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards every call to other services. Subclasses override the calls that they intercept. */
 @Internal
@@ -46,6 +47,11 @@ public abstract class ForwardingHostServices implements HostServices {
     @Override
     public CongestionControl congestionControl() {
         return delegate().congestionControl();
+    }
+
+    @Override
+    public @Nullable FileListener fileListener() {
+        return delegate().fileListener();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.node;
 
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host offers to Lockstep's own nodes and runtimes in addition to the {@link NodeContext}. Like the context, an
@@ -46,6 +47,11 @@ public interface HostServices {
     /** Returns whether the run continues if this process exits, now or at any later time. */
     default boolean toleratesExit() {
         return false;
+    }
+
+    /** Returns the listener for this node's files, which only a run that explains a failure has. */
+    default @Nullable FileListener fileListener() {
+        return null;
     }
 
     /** Returns the {@link RuntimeRevision} of this run. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implemented by a protocol that runs a system which its options define. Such a protocol cannot run with its default
@@ -140,5 +141,9 @@ public interface ExternalSystem<O extends Record> {
         int server();
 
         String key();
+
+        /** Returns null if the key is absent. */
+        @Nullable
+        Value value();
     }
 }

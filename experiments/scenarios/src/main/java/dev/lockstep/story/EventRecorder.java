@@ -125,7 +125,11 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent payload) {
         if (payload instanceof LogLine line) {
-            log.add(timeNanos, node, line, !isStopped);
+            log.add(event, timeNanos, node, line, !isStopped);
+            // a whole server announces its role in its log
+            if (!isStopped) {
+                addRoleChanges(timeNanos);
+            }
             return;
         } else if (payload instanceof LoggedException) {
             return;
@@ -145,6 +149,10 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
             crashesAndRestarts.add(observed.number());
         }
         notables.add(observed);
+        addRoleChanges(timeNanos);
+    }
+
+    private void addRoleChanges(long timeNanos) {
         for (String role : roles.names()) {
             int holder = roles.nodeIn(role);
             Integer before = holders.put(role, holder);

@@ -2,6 +2,7 @@ package dev.lockstep.threads;
 
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -42,6 +43,7 @@ final class NodePort implements GuestServices, FileHost {
     private final @Nullable DurableEvents durableEvents;
 
     private final Storage hostStorage;
+    private final @Nullable FileListener listener;
     private @Nullable Storage storage;
     private @Nullable NodeContext callback;
     private boolean isExiting;
@@ -60,6 +62,7 @@ final class NodePort implements GuestServices, FileHost {
 
     NodePort(NodeContext context, GuestProgram program, Timer writeback) {
         id = context.id();
+        listener = context.hostServices().fileListener();
         hostStorage = ForwardingStorage.ofHost(context.storage());
         toHost = Boundary.toHost(program.hostLoader());
         // an earlier incarnation may have left writes that are not durable
@@ -223,6 +226,11 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public @Nullable ClassPathFiles classPath() {
         return ClassPathFiles.current();
+    }
+
+    @Override
+    public @Nullable FileListener listener() {
+        return listener;
     }
 
     @Override

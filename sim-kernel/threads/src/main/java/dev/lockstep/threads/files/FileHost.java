@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Storage;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -35,6 +36,11 @@ public interface FileHost {
 
     /** Returns the class path, or null in a revision whose nodes have no {@link SystemFiles}. */
     default @Nullable ClassPathFiles classPath() {
+        return null;
+    }
+
+    /** Returns the listener for the files, or null. */
+    default @Nullable FileListener listener() {
         return null;
     }
 

@@ -14,6 +14,7 @@ import dev.lockstep.threads.files.FileChange.WriteFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,6 +45,11 @@ final class FileTree {
 
     Inode root() {
         return root;
+    }
+
+    /** Returns the content of an inode that has a name. */
+    Content contentOf(long inode) {
+        return Objects.requireNonNull(inodes.get(inode)).content;
     }
 
     long unusedId() {

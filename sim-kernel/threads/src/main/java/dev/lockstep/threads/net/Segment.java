@@ -110,6 +110,16 @@ public final class Segment implements SocketMessage {
     }
 
     @Override
+    public boolean opensStream() {
+        return kind == Kind.SYN || kind == Kind.SYN_ACK;
+    }
+
+    @Override
+    public long streamOffset() {
+        return sequence;
+    }
+
+    @Override
     public String ports() {
         return flow.fromPort + ">" + flow.toPort;
     }
