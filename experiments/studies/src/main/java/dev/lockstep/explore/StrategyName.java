@@ -1,16 +1,21 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.coverage.CombinationCoverage;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.RoundsGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.explore.guided.GuidedStrategy;
 import dev.lockstep.explore.guided.RunFamily;
+import dev.lockstep.explore.rounds.Rounds;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The exploration strategies that users can select. */
@@ -28,7 +33,10 @@ public enum StrategyName {
     /** Alternates between {@link #SWARM}, {@link #GUIDED} and {@link #PRIORITIES}. */
     MIXED,
     /** Enumerates single faults, pairs and triples on small clusters, and samples runs of up to ten steps. */
-    SHORT;
+    SHORT,
+
+    /** Paces the faults by the progress of the cluster. {@link #GUIDED} includes such runs if the nodes have threads. */
+    ROUNDS;
 
     /** Returns this strategy for a starting scenario and its pinned fields. */
     public Strategy on(Scenario base, Pins pins) {
@@ -55,15 +63,14 @@ public enum StrategyName {
             case PRIORITIES -> new SwarmStrategy(clusters, true);
             case SHORT ->
                 new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
-            // the long runs of an application are short, and are the ones that aim at it
-            case GUIDED ->
-                new GuidedStrategy(
-                        clusters,
-                        clusters.hasApplication()
-                                ? EnumSet.of(RunFamily.LONG, RunFamily.MUTATED)
-                                : EnumSet.allOf(RunFamily.class),
-                        store,
-                        before);
+            case GUIDED -> new GuidedStrategy(clusters, guidedFamilies(clusters), store, before);
+            case ROUNDS -> {
+                whyNoRounds(clusters).ifPresent(reason -> {
+                    throw new InvalidInputException(
+                            "--strategy rounds must not be used for scenario " + base.name() + ": " + reason);
+                });
+                yield new GuidedStrategy(clusters, EnumSet.of(RunFamily.ROUNDS), CorpusStore.NONE, null);
+            }
             case MIXED ->
                 inTurn(List.of(
                         swarm,
@@ -71,6 +78,25 @@ public enum StrategyName {
                         swarm,
                         new SwarmStrategy(clusters, true)));
         };
+    }
+
+    private static Set<RunFamily> guidedFamilies(ClusterGenerator clusters) {
+        Set<RunFamily> families = EnumSet.of(RunFamily.LONG, RunFamily.MUTATED);
+        // the long runs of an application are short, and are the ones that aim at it
+        if (!clusters.hasApplication()) {
+            families.addAll(List.of(RunFamily.ENUMERATED, RunFamily.SHORT));
+        }
+        // plain nodes are so cheap that many short runs find more
+        if (whyNoRounds(clusters).isEmpty() && new RoundsGenerator(clusters).hasThreads()) {
+            families.add(RunFamily.ROUNDS);
+        }
+        return families;
+    }
+
+    private static Optional<String> whyNoRounds(ClusterGenerator clusters) {
+        return Rounds.canFail(clusters.base())
+                ? new RoundsGenerator(clusters).obstacle()
+                : Optional.of("faultModel allows no kill, crash, partition, isolate or pause of a replica");
     }
 
     private static Strategy inTurn(List<Strategy> strategies) {

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The findings of an exploration. Several bugs can have one {@link FailureShape}, so a shape keeps a few variants, any two of
+ * The findings of an exploration. Several bugs can have one {@link FailureShape} unless it has a throw site, so such a shape keeps a few variants, any two of
  * which differ in a rare kind of log line before the failure. Each further variant needs a rarer one.
  */
 @Internal
@@ -64,7 +64,9 @@ public final class Variants {
                 same.stream().max(Comparator.comparingLong(index -> likeness(failure, current.get(index), counts)));
         long rare = usualCount(failure, coverage) / RARITY / Math.max(1, same.size());
         if (nearest.isEmpty()
-                || (same.size() < MAX_VARIANTS && likeness(failure, current.get(nearest.get()), counts) <= rare)) {
+                || (same.size() < MAX_VARIANTS
+                        && failure.violation().facts().site().isEmpty()
+                        && likeness(failure, current.get(nearest.get()), counts) <= rare)) {
             findings.add(finding);
             current.add(failure);
             return true;

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Script;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Generates the cluster and the checks of a run with rounds. Its faults and operations are decided while it runs. */
@@ -18,16 +19,21 @@ public final class RoundsGenerator {
         this.clusters = clusters;
     }
 
-    /** Returns whether writes can pace the faults, and the user has fixed nothing that needs a plan in advance. */
-    public boolean isApplicable() {
+    /** Returns why the scenario can have no rounds; empty if it can. */
+    public Optional<String> obstacle() {
         Scenario base = clusters.base();
         Set<OperationKind> operations = operations(base);
-        return base.clients() > 0
-                && base.deployment().isLinearizable()
-                && (operations.contains(OperationKind.PUT) || operations.contains(OperationKind.APPEND))
-                && !clusters.checks().needsPlan()
-                && base.controllers() == null
-                && !UpgradeGenerator.hasUpgrade(base);
+        if (base.clients() == 0
+                || !(operations.contains(OperationKind.PUT) || operations.contains(OperationKind.APPEND))) {
+            return Optional.of("no client can put or append, so nothing shows when the cluster has recovered");
+        } else if (!base.deployment().isLinearizable()) {
+            return Optional.of("the protocol does not claim linearizability, and rounds do not check convergence");
+        } else if (clusters.checks().needsPlan()) {
+            return Optional.of("its pinned fields or its checks need the faults and the load to be planned in advance");
+        } else if (base.controllers() != null || UpgradeGenerator.hasUpgrade(base)) {
+            return Optional.of("it has controllers or an upgrade, whose times are planned in advance");
+        }
+        return Optional.empty();
     }
 
     public boolean hasThreads() {
@@ -44,7 +50,7 @@ public final class RoundsGenerator {
         Scenario base = clusters.base();
         Scenario cluster = base.deployment().capabilities().isExpensive() && !draw.happens("varied", VARIED)
                 ? clusters.idle()
-                : clusters.small(draw);
+                : clusters.cluster(draw, clusters.smallSize(draw));
         Scenario scenario = cluster.toBuilder()
                 .workload(new Script(List.of()))
                 .checks(clusters.checks().withoutDeadlines())

@@ -22,7 +22,6 @@ import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +52,9 @@ public final class GuidedStrategy implements Strategy {
 
     /** The consecutive seeds in which an application's runs combine each opening fault with each last one. Mutants wait. */
     private static final int APPLICATION_RUNS_FIRST = 33;
+
+    /** The priority of rounds if no visible state can guide the other families. It gives them about nine tenths of the events. */
+    private static final double ROUNDS_OF_SERVERS = 80;
 
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
@@ -87,12 +89,10 @@ public final class GuidedStrategy implements Strategy {
             CorpusStore store,
             @Nullable CombinationCoverage before) {
         this.clusters = clusters;
-        this.families = EnumSet.copyOf(families);
+        this.families = families;
         this.swarm = new SwarmStrategy(clusters, false);
         this.rounds = new RoundsGenerator(clusters);
-        if (!rounds.isApplicable() || !Rounds.canFail(clusters.base())) {
-            this.families.remove(RunFamily.ROUNDS);
-        }
+
         this.pins = clusters.pins();
         this.corpus = new Corpus(store);
         this.stored = store.stored().iterator();
@@ -147,8 +147,9 @@ public final class GuidedStrategy implements Strategy {
         } else if (enumeration.hasSingles()) {
             priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority);
         }
-        if (Integer.getInteger("rp", 1) == 0) priorities.remove(RunFamily.ROUNDS);
-        if (Integer.getInteger("rp", 1) < 0) return Map.of(RunFamily.ROUNDS, 1.0);
+        if (!clusters.base().deployment().capabilities().isStateVisible() && !clusters.hasApplication()) {
+            priorities.replace(RunFamily.ROUNDS, ROUNDS_OF_SERVERS);
+        }
         if (corpus.isEmpty() || (clusters.hasApplication() && planned <= APPLICATION_RUNS_FIRST)) {
             priorities.remove(RunFamily.MUTATED);
         }

@@ -12,7 +12,7 @@ public enum RunFamily {
     MUTATED(1),
 
     /** Runs whose faults are paced by the progress of the cluster. */
-    ROUNDS(Integer.getInteger("rp", 25));
+    ROUNDS(3);
 
     /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
     final double priority;
