@@ -167,7 +167,7 @@ final class DataTimeline {
                 .filter(entry -> entry.timeNanos() >= data.startNanos()
                         && entry.timeNanos() <= recording.violatedNanos(violation))
                 .filter(entry -> (isUnusual(entry)
-                                && kinds.add(entry.node() + " " + PassingNeighbour.kindOf(line(entry))))
+                                && kinds.add(entry.node() + " " + line(entry).kind()))
                         || (entry.event() == decisiveEvent() && line(entry).level() != LogLine.Level.INFO))
                 .sorted(Comparator.comparingLong(this::irrelevance))
                 .filter(entry -> perEvent.add(entry.event(), 1) < MAX_LINES_PER_EVENT)

@@ -61,7 +61,7 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
         Map<String, Set<Integer>> loggers = new TreeMap<>();
         Observer observer = (timeNanos, node, event) -> {
             if (event instanceof LogLine line && recording.isInFailedGroup(node)) {
-                loggers.computeIfAbsent(kindOf(line), first -> new TreeSet<>()).add(node);
+                loggers.computeIfAbsent(line.kind(), first -> new TreeSet<>()).add(node);
             }
         };
         try {
@@ -75,14 +75,8 @@ record PassingNeighbour(String difference, Map<String, Set<Integer>> loggers) {
         }
     }
 
-    /** Returns the logger and the first line of the message, without the words that contain digits. */
-    static String kindOf(LogLine line) {
-        return line.logger() + " "
-                + line.text().lines().findFirst().orElse("").replaceAll("(?<!\\S)[^\\s\\d]*+\\d\\S*+", "#");
-    }
-
     /** Returns the nodes that logged a line of this kind. */
     Set<Integer> loggersOf(LogLine line) {
-        return loggers.getOrDefault(kindOf(line), Set.of());
+        return loggers.getOrDefault(line.kind(), Set.of());
     }
 }

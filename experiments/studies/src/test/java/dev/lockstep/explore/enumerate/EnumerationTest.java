@@ -121,7 +121,8 @@ class EnumerationTest {
     /** Plans runs, and reports them as finished without executing them. */
     private static CombinationCoverage advance(
             Enumeration enumeration, int fromSeed, int toSeed, Set<FaultType> effective) {
-        Tried tried = new Tried(Scenario.builder("register").build(), 0, 0, 0, Set.of(), Steps.NONE, effective, null);
+        Tried tried =
+                new Tried(Scenario.builder("register").build(), 0, 0, 0, Set.of(), Steps.NONE, effective, null, null);
         for (int seed = fromSeed; seed < toSeed; seed++) {
             enumeration.next(seed, Steps.NONE.counts()).feedback().accept(tried);
         }

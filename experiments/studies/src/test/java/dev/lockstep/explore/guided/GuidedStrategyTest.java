@@ -82,7 +82,8 @@ class GuidedStrategyTest {
         steps.satisfied("a rare transition");
         CrashPoints points = new CrashPoints();
         for (int i = 0; i < 10; i++) {
-            points.offer(new Tried(parent.scenario(), parent.seed(), 1, 0, Set.of(), steps.steps(), Set.of(), null));
+            points.offer(
+                    new Tried(parent.scenario(), parent.seed(), 1, 0, Set.of(), steps.steps(), Set.of(), null, null));
         }
 
         List<Fault> added = new ArrayList<>();
@@ -189,7 +190,8 @@ class GuidedStrategyTest {
         Tried first = LEARNED.get(0);
 
         corpus.offer(first);
-        corpus.offer(new Tried(first.scenario(), 99, first.events(), 0, first.states(), first.steps(), Set.of(), null));
+        corpus.offer(new Tried(
+                first.scenario(), 99, first.events(), 0, first.states(), first.steps(), Set.of(), null, null));
 
         assertThat(CorpusStore.open(out, plan(Pins.NONE)).stored())
                 .map(PlannedRun::seed)
@@ -237,6 +239,7 @@ class GuidedStrategyTest {
                 features,
                 steps.steps(),
                 Set.of(),
+                null,
                 null);
     }
 
