@@ -68,7 +68,7 @@ public final class ResultAccumulator {
     }
 
     private void add(Tried tried, Set<Long> seen, List<CheckResult> outcomes) {
-        checks = checks.plus(outcomes);
+        checks = checks.plus(RepeatedExceptions.count(outcomes, variants::countAt));
         runs++;
         events += tried.events();
         runCpuSeconds += tried.cpuSeconds();

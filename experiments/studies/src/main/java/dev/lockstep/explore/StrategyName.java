@@ -8,13 +8,12 @@ import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.explore.guided.GuidedStrategy;
 import dev.lockstep.explore.guided.RunFamily;
-import dev.lockstep.explore.rounds.Rounds;
+import dev.lockstep.explore.rounds.RoundsPlanner;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +64,7 @@ public enum StrategyName {
                 new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
             case GUIDED -> new GuidedStrategy(clusters, guidedFamilies(clusters), store, before);
             case ROUNDS -> {
-                whyNoRounds(clusters).ifPresent(reason -> {
+                new RoundsPlanner(clusters).obstacle().ifPresent(reason -> {
                     throw new InvalidInputException(
                             "--strategy rounds must not be used for scenario " + base.name() + ": " + reason);
                 });
@@ -87,16 +86,10 @@ public enum StrategyName {
             families.addAll(List.of(RunFamily.ENUMERATED, RunFamily.SHORT));
         }
         // plain nodes are so cheap that many short runs find more
-        if (whyNoRounds(clusters).isEmpty() && new RoundsGenerator(clusters).hasThreads()) {
+        if (new RoundsPlanner(clusters).obstacle().isEmpty() && new RoundsGenerator(clusters).hasThreads()) {
             families.add(RunFamily.ROUNDS);
         }
         return families;
-    }
-
-    private static Optional<String> whyNoRounds(ClusterGenerator clusters) {
-        return Rounds.canFail(clusters.base())
-                ? new RoundsGenerator(clusters).obstacle()
-                : Optional.of("faultModel allows no kill, crash, partition, isolate or pause of a replica");
     }
 
     private static Strategy inTurn(List<Strategy> strategies) {

@@ -75,6 +75,14 @@ public final class Variants {
         return false;
     }
 
+    /** Counts another occurrence of the logged exception that has this throw site. */
+    void countAt(String site) {
+        IntStream.range(0, current.size())
+                .filter(index -> current.get(index).violation().facts().site().equals(site))
+                .findFirst()
+                .ifPresent(index -> findings.set(index, findings.get(index).withOccurrences(1)));
+    }
+
     /** Returns the capsule of a finding, with the kinds of lines that distinguish it from the other variants of its shape. */
     public static Capsule distinguished(Capsule capsule, Hunt hunt) {
         if (capsule.log() == null) {

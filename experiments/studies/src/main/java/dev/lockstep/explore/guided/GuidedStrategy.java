@@ -1,7 +1,6 @@
 package dev.lockstep.explore.guided;
 
 import dev.lockstep.coverage.CombinationCoverage;
-import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
@@ -11,11 +10,10 @@ import dev.lockstep.explore.enumerate.Enumeration;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
-import dev.lockstep.explore.generate.RoundsGenerator;
 import dev.lockstep.explore.generate.ShortRunGenerator;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
-import dev.lockstep.explore.rounds.Rounds;
+import dev.lockstep.explore.rounds.RoundsPlanner;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.RunPlan;
@@ -59,7 +57,7 @@ public final class GuidedStrategy implements Strategy {
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
-    private final RoundsGenerator rounds;
+    private final RoundsPlanner rounds;
     private final Pins pins;
     private final Corpus corpus;
     private final Iterator<PlannedRun> stored;
@@ -67,9 +65,6 @@ public final class GuidedStrategy implements Strategy {
     private final FamilyScheduler scheduler = new FamilyScheduler();
     private final CrashPoints crashPoints = new CrashPoints();
     private long planned;
-
-    /** The number of runs with a fault at each known I/O site. Drafts share it, so it is replaced, not modified. */
-    private Map<String, Integer> faultsAtSites = new TreeMap<>();
 
     /** The number of steps of each type in the latest short run that had any. Drafts share it, so it is replaced, not modified. */
     private SortedMap<StepType, Integer> shortSteps = new TreeMap<>(StepType.ORDER);
@@ -91,7 +86,7 @@ public final class GuidedStrategy implements Strategy {
         this.clusters = clusters;
         this.families = families;
         this.swarm = new SwarmStrategy(clusters, false);
-        this.rounds = new RoundsGenerator(clusters);
+        this.rounds = new RoundsPlanner(clusters);
 
         this.pins = clusters.pins();
         this.corpus = new Corpus(store);
@@ -123,14 +118,7 @@ public final class GuidedStrategy implements Strategy {
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
             case LONG ->
                 clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
-            case ROUNDS -> {
-                Map<String, Integer> sites = faultsAtSites;
-                yield Draft.of(() -> {
-                    Scenario idle = rounds.scenario(seed);
-                    return new PlannedRun(
-                            idle, seed, new Rounds.Plan(rounds.operations(idle), rounds.hasThreads(), sites));
-                });
-            }
+            case ROUNDS -> rounds.draft(seed);
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
                 Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
@@ -157,17 +145,12 @@ public final class GuidedStrategy implements Strategy {
     }
 
     private void learn(RunFamily family, long seed, Tried tried) {
-        Items sites = tried.sites();
-        if (sites != null) {
+        rounds.learn(tried);
+        if (family == RunFamily.ROUNDS) {
             // the faults of such a run fit only its own timing, so it is no parent of mutants
             scheduler.record(family, tried.events(), 0);
-            Map<String, Integer> updated = new TreeMap<>(faultsAtSites);
-            sites.unreached().forEach(site -> updated.putIfAbsent(site, 0));
-            sites.reached().forEach(site -> updated.merge(site, 1, Integer::sum));
-            faultsAtSites = updated;
             return;
         }
-
         scheduler.record(family, tried.events(), corpus.offer(tried));
         // a mutant with its parent's seed repeats the parent's steps
         if (tried.seed() == seed) {

@@ -42,11 +42,6 @@ public final class Rounds {
      */
     public record Plan(Set<OperationKind> operations, boolean hasThreads, Map<String, Integer> faultsAtSites) {}
 
-    /** Returns whether the fault model of a scenario allows a way to take a replica out. */
-    public static boolean canFail(Scenario scenario) {
-        return Outages.arePossible(scenario);
-    }
-
     /**
      * Prepares a run.
      *
