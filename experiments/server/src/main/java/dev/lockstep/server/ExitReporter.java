@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
  * error. The call site would not do, because servers exit through one method whatever the cause.
  */
 final class ExitReporter implements NodeWrapper {
-    /** Stack frames, and words with digits: ids, counters, addresses and the names of numbered files. */
-    private static final Pattern VARIABLE_TEXT = Pattern.compile(" at \\S+\\(\\S*\\)|[^\\s:,]*\\d[^\\s:,]*");
+    /** Stack frames, and words with digits or only hexadecimal letters: ids, counters, addresses and the names of numbered files. */
+    private static final Pattern VARIABLE_TEXT =
+            Pattern.compile(" at \\S+\\(\\S*\\)|[^\\s:,]*\\d[^\\s:,]*|\\b[a-f]+\\b");
 
     private static final Pattern WRAPPERS = Pattern.compile("^.*, caused by ");
 

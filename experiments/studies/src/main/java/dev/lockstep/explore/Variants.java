@@ -1,6 +1,7 @@
 package dev.lockstep.explore;
 
 import com.google.common.collect.Sets;
+import com.google.common.math.LongMath;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
@@ -28,7 +29,7 @@ public final class Variants {
 
     private static final int MAX_VARIANTS = 6;
 
-    /** A line that admits a shape's second variant is this many times rarer than the usual lines before the failure. */
+    /** The factor by which the line that admits each further variant must be rarer, starting from the usual lines. */
     private static final int RARITY = 4;
 
     private final List<Finding> findings = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class Variants {
                 .toList();
         Optional<Integer> nearest =
                 same.stream().max(Comparator.comparingLong(index -> likeness(failure, current.get(index), counts)));
-        long rare = usualCount(failure, coverage) / RARITY / Math.max(1, same.size());
+        long rare = usualCount(failure, coverage) / LongMath.pow(RARITY, same.size());
         if (nearest.isEmpty()
                 || (same.size() < MAX_VARIANTS
                         && failure.violation().facts().site().isEmpty()

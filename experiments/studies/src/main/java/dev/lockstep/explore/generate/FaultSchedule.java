@@ -39,9 +39,6 @@ record FaultSchedule(
     /** The fraction of runs in which repeated leader isolation replaces the other faults, if the protocol has roles. */
     private static final double FAILOVERS = 0.2;
 
-    /** The fraction of runs in which rotating quorums replace the other faults, if no visible state can guide those. */
-    private static final double ROTATIONS = 0.35;
-
     private static final double CLIENT_CRASHES = 0.3;
     private static final int MAX_CLIENT_CRASHES = 12;
     private static final double BROKEN_LINK = 0.2;
@@ -90,9 +87,6 @@ record FaultSchedule(
         FaultIntensity random = new FaultIntensityGenerator(draw, deployment, times, honestClients)
                 .between(from, healAt, hasSustainedDrift ? 0 : catalog.toleratedDrift());
 
-        if (!deployment.capabilities().isStateVisible() && draw.happens("rotations", ROTATIONS)) {
-            return ofRotatingQuorums(seed, draw, catalog, from, times);
-        }
         if (!deployment.roles().names().isEmpty() && draw.happens("successions", FAILOVERS)) {
             return new FailoverGenerator(seed, catalog, times)
                     .from(from, administration != null)
@@ -118,18 +112,6 @@ record FaultSchedule(
         faults.addAll(permanentCrashes(draw, catalog, healAt));
         faults.addAll(brokenLink(draw, deployment, from, healAt));
         return new FaultSchedule(new FaultPlan(faults), random, bursts.actions(), administration);
-    }
-
-    /** Slow disks prolong the catching up, so that more rounds interrupt it. */
-    private static FaultSchedule ofRotatingQuorums(
-            long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times) {
-        List<Fault> faults = new ArrayList<>();
-        if (draw.happens("slow disks", HALF)) {
-            faults.addAll(SlowDisks.throughout(draw, catalog.deployment().cluster(), times, from));
-        }
-        faults.addAll(RotatingQuorumGenerator.from(seed, catalog, times, from));
-        return new FaultSchedule(
-                new FaultPlan(faults), FaultIntensityGenerator.onlyHealing(from, times.healAt()), List.of(), null);
     }
 
     private FaultSchedule with(List<Fault> first) {

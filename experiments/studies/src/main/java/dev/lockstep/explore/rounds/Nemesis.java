@@ -20,13 +20,24 @@ import java.util.stream.IntStream;
  * replica reaches a chosen I/O site. Each run uses a subset of the techniques, because one can mask the effect of another.
  */
 final class Nemesis {
-    private static final int ROUNDS = 25;
+    private static final int ROUNDS = 30;
 
     /** After this many rounds without an acknowledged write, more faults could only hide a cluster that is stuck. */
     private static final int MAX_UNSERVED_ROUNDS = 3;
 
     private static final int ROUND_TIMEOUTS = 4;
+
+    /** The most acknowledged writes that a round waits for. */
+    private static final int MAX_WRITES = 3;
+
     private static final double HALF = 0.5;
+
+    /** The fraction of the rounds in which no replica is absent. */
+    private static final double ALL_PRESENT = 0.2;
+
+    /** The probability of choosing the leader instead of any replica. */
+    private static final double LEADER = 0.6;
+
     private static final List<Double> SHARES_OF_ROUNDS = List.of(0.0, 0.3, 0.6);
     private static final int NOBODY = -1;
 
@@ -80,7 +91,7 @@ final class Nemesis {
 
     /** Plays the rounds, and heals all faults. */
     void play() {
-        load.awaitWrites(1, () -> false, subject.timeouts(ExternalSystem.TIMEOUTS_TO_RECOVER));
+        load.awaitWrites(MAX_WRITES, () -> false, subject.timeouts(ExternalSystem.TIMEOUTS_TO_RECOVER));
         if (kinds.contains(FaultType.CRASH)) {
             run.runUntil(() -> false, powerFailures.warmUp());
         }
@@ -133,7 +144,7 @@ final class Nemesis {
             outages.bringAllBack();
             load.run(subject.timeouts(AllowedFaults.CATCH_UP_TIMEOUTS));
             outages.takeOut(victim, kind, draw);
-        } else if (victim == load.leader() && outages.hasClient(victim) && draw.happens("deposed", HALF)) {
+        } else if (victim == load.leader() && outages.hasClient(victim) && draw.happens("deposed", 0.25)) {
             deposeUnnoticed(victim);
         }
     }
@@ -145,15 +156,15 @@ final class Nemesis {
     /** Chooses the replica at the site, the leader, any replica or none. */
     private int victim(KeyedDraw draw, FaultType kind) {
         List<Integer> candidates = candidates(kind);
-        double choice = draw.unit("victim");
+
         if (candidates.isEmpty()
-                || (!sites.isHit() && choice < 0.25 && !outages.absent().isEmpty())) {
+                || (!sites.isHit() && !outages.absent().isEmpty() && draw.happens("all present", ALL_PRESENT))) {
             return NOBODY;
         }
-        int preferred = sites.isHit()
-                ? (choice < HALF || load.leader() < 0 ? sites.hit() : load.leader())
-                : choice < 0.65 ? load.leader() : NOBODY;
-        return candidates.contains(preferred) ? preferred : draw.oneOf("replica", candidates);
+        if (candidates.contains(load.leader()) && draw.happens("leader", sites.isHit() ? HALF : LEADER)) {
+            return load.leader();
+        }
+        return candidates.contains(sites.hit()) ? sites.hit() : draw.oneOf("replica", candidates);
     }
 
     private List<Integer> candidates(FaultType kind) {
@@ -207,8 +218,8 @@ final class Nemesis {
         sites.arm(draw, draw.happens("site", share("sites")) ? draw.oneOf("site probability", List.of(0.1, 0.4)) : 0);
         boolean isProlonged = outages.absent().isEmpty() || draw.happens("prolonged", HALF);
         Duration earliestEnd = run.now().plus(isProlonged ? subject.timeouts(draw, "length", 0.1, 1) : Duration.ZERO);
-        boolean isServed =
-                load.awaitWrites(1 + (int) draw.below("writes", 3), sites::isHit, subject.timeouts(ROUND_TIMEOUTS));
+        boolean isServed = load.awaitWrites(
+                1 + (int) draw.below("writes", MAX_WRITES), sites::isHit, subject.timeouts(ROUND_TIMEOUTS));
         if (run.now().compareTo(earliestEnd) < 0) {
             run.runUntil(sites::isHit, earliestEnd);
             load.awaitWrites(1, sites::isHit, subject.timeouts(2));

@@ -102,7 +102,9 @@ final class Outages {
             return run.begin(at -> new LinkFault.Isolate(node, at, null)).stream()
                     .toList();
         }
-        boolean keepsClient = confiner < 0 && subject.clients().size() > 1 && draw.happens("keeps client", HALF);
+        boolean keepsClient = confiner < 0
+                && subject.clients().size() > 1
+                && draw.happens("keeps client", replica == load.leader() ? 0.75 : HALF);
         int client = keepsClient ? draw.oneOf("client", subject.clients()) : ReactiveLoad.NO_CLIENT;
         List<NodeTarget> side = keepsClient ? List.of(node, NodeTarget.node(client)) : List.of(node);
         List<NodeTarget> others = Stream.concat(subject.replicas().stream(), subject.clients().stream())

@@ -28,7 +28,6 @@ class FaultCatalogTest {
         BURSTS,
         FAILOVERS,
         REACTIONS,
-        ROTATIONS,
         PERMANENT
     }
 
@@ -84,7 +83,7 @@ class FaultCatalogTest {
                 yield new ReactionGenerator(phase, List.of(), NodeTarget.node(0), null, new DiskStalls(TIMES)::stall)
                         .from(draw, FROM);
             }
-            case ROTATIONS -> RotatingQuorumGenerator.from(seed, catalog, TIMES, FROM);
+
             case PERMANENT ->
                 new PermanentFaultGenerator(draw, RAFT, catalog, TIMES, FROM, TIMES.healAt()).after(FaultPlan.NONE);
         };
