@@ -228,16 +228,6 @@ final class CoverageRunner {
         meter.passed(rounds.sites());
         Finished played = meter.finish(ended.checks(), null);
         Violation violation = ended.violations().stream().findFirst().orElse(null);
-        if (Boolean.getBoolean("debug"))
-            System.err.println("ROUNDS seed " + planned.seed() + " cpu " + watch.cpuSeconds() + " ev "
-                    + played.tried().events() + " t "
-                    + rounds.run().simulation().nowNanos() / 1e9 + " lc "
-                    + played.coverage().leaderChanges() + " "
-                    + ended.checks().stream()
-                            .filter(c -> c.status() == CheckStatus.FAILED || c.status() == CheckStatus.UNDECIDED)
-                            .map(c -> c.name() + c.status() + " "
-                                    + c.reason().lines().findFirst().orElse(""))
-                            .toList());
         if (violation == null && !played.needsLongerRun()) {
             return played;
         }
@@ -250,12 +240,6 @@ final class CoverageRunner {
                         .build(),
                 planned.seed());
         Finished repeated = execute(meter.repeating(repeat), null);
-        if (Boolean.getBoolean("debug"))
-            System.err.println("   REPEAT " + (violation == null ? null : violation.timeNanos()) + " "
-                    + (repeated.tried().failure() == null
-                            ? null
-                            : repeated.tried().failure().violation().timeNanos() + " " + repeated.shape())
-                    + " " + repeated.hasPassed());
         return violation != null && repeated.tried().failure() == null ? repeated.withLost(violation) : repeated;
     }
 }

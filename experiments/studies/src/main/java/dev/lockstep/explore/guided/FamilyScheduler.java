@@ -18,6 +18,9 @@ final class FamilyScheduler {
     /** The families first take turns for this many runs each, which measures their cost and yield. */
     private static final int TRIAL_RUNS = 4;
 
+    /** After this many events, the trials end in favour of rounds. An expensive system reaches them within a few runs. */
+    private static final long TRIAL_EVENTS = 50_000;
+
     /** The factor by which a family's history fades with each of its runs. */
     private static final double DECAY = 0.99;
 
@@ -25,6 +28,8 @@ final class FamilyScheduler {
 
     /** The pass of the family that ran last. */
     private double now;
+
+    private long totalEvents;
 
     private static final class Account {
         private int planned;
@@ -47,12 +52,13 @@ final class FamilyScheduler {
      * @param priorities the families that have a run to offer, each with a factor for its part of the budget
      */
     RunFamily next(Map<RunFamily, Double> priorities) {
+        int trials = isWarm() && priorities.containsKey(RunFamily.ROUNDS) ? 0 : TRIAL_RUNS;
         RunFamily family = Collections.min(
                 priorities.keySet(),
-                Comparator.comparingInt((RunFamily one) -> Math.min(TRIAL_RUNS, account(one).planned))
+                Comparator.comparingInt((RunFamily one) -> Math.min(trials, account(one).planned))
                         .thenComparingDouble(one -> account(one).pass));
         Account account = account(family);
-        if (++account.planned > TRIAL_RUNS) {
+        if (++account.planned > trials) {
             double meanRate = priorities.keySet().stream()
                     .mapToDouble(one -> account(one).discoveryRate())
                     .average()
@@ -69,10 +75,16 @@ final class FamilyScheduler {
     /** Records the cost of a finished run, and the number of features that it was the first to reach. */
     void record(RunFamily family, long events, int discoveries) {
         Account account = account(family);
+        totalEvents += events;
         account.runs = DECAY * account.runs + 1;
         account.cost = DECAY * account.cost + SETUP_EVENTS + events;
         // the logarithm keeps the first runs, in which everything is new, from dominating
         account.discoveries = DECAY * account.discoveries + StrictMath.log1p(discoveries);
+    }
+
+    /** Returns whether the runs so far have cost enough for the budget to matter. */
+    boolean isWarm() {
+        return totalEvents > TRIAL_EVENTS;
     }
 
     private Account account(RunFamily family) {

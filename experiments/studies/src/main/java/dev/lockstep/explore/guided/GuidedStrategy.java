@@ -135,7 +135,9 @@ public final class GuidedStrategy implements Strategy {
         } else if (enumeration.hasSingles()) {
             priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority);
         }
-        if (!clusters.base().deployment().capabilities().isStateVisible() && !clusters.hasApplication()) {
+        if (scheduler.isWarm()
+                && !clusters.base().deployment().capabilities().isStateVisible()
+                && !clusters.hasApplication()) {
             priorities.replace(RunFamily.ROUNDS, ROUNDS_OF_SERVERS);
         }
         if (corpus.isEmpty() || (clusters.hasApplication() && planned <= APPLICATION_RUNS_FIRST)) {
