@@ -136,7 +136,7 @@ final class Architecture {
 
     /** Returns one rule for each package that is divided into subpackages. */
     List<ArchRule> subpackages() {
-        return List.of(layers("explore", List.of("generate", "enumerate", "store", "guided", "exhaustive")));
+        return List.of(layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided", "exhaustive")));
     }
 
     /**

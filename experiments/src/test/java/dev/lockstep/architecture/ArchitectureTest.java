@@ -126,7 +126,8 @@ class ArchitectureTest {
 
     @Test
     void aDependencyOnAHigherSubpackageIsFound() {
-        ArchRule rule = ours.layers("explore", List.of("guided", "generate", "enumerate", "store", "exhaustive"));
+        ArchRule rule =
+                ours.layers("explore", List.of("guided", "generate", "enumerate", "store", "rounds", "exhaustive"));
 
         assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("explore.guided.") && line.contains("explore.generate."));
@@ -134,7 +135,7 @@ class ArchitectureTest {
 
     @Test
     void aSubpackageWithoutALayerIsFound() {
-        ArchRule rule = ours.layers("explore", List.of("generate", "enumerate", "store", "guided"));
+        ArchRule rule = ours.layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided"));
 
         assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
                 .isNotEmpty()

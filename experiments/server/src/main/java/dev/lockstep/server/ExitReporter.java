@@ -85,7 +85,11 @@ final class ExitReporter implements NodeWrapper {
                         + (log.isEmpty() ? ", and has logged nothing" : ", after logging: " + cause + log)
                         + possibleGap(exit)
                         + howToAllow(exit),
-                exit.getMessage() + ": " + VARIABLE_TEXT.matcher(error).replaceAll(""));
+                // an exception's throw site identifies it better than its message, which may quote data
+                exit.getMessage()
+                        + (exit.handled() != null
+                                ? ""
+                                : ": " + VARIABLE_TEXT.matcher(error).replaceAll("")));
     }
 
     /** Returns a line with the setting that declares the exit as intended, or an empty string for a client. */

@@ -146,6 +146,7 @@ public final class ExploreCommand extends Subcommand {
                 + plan.strategy().name().toLowerCase(Locale.ROOT)
                 + (plan.shard() == null ? "" : "   shard " + plan.shard().text()));
         session.notes(List.of(plan.scenario()));
+        plan.whyNoRounds().ifPresent(reason -> messages.println("note: no run has rounds, because " + reason));
         try (RunPlace place = distribution.open();
                 ProgressDisplay progress =
                         plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {

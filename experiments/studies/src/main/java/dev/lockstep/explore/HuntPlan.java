@@ -2,6 +2,8 @@ package dev.lockstep.explore;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.rounds.RoundsPlanner;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
@@ -104,6 +106,16 @@ public record HuntPlan(
     @Internal
     public SeedSchedule schedule(List<Integer> mergedRuns) {
         return new SeedSchedule(seeds, shard == null ? Shard.WHOLE : shard, mergedRuns);
+    }
+
+    /** Returns why the default strategy has no rounds for a whole server, although they would find most of its bugs. */
+    @Internal
+    public Optional<String> whyNoRounds() {
+        return strategy == StrategyName.GUIDED
+                        && scenario.clients() > 0
+                        && !scenario.deployment().capabilities().isStateVisible()
+                ? new RoundsPlanner(new ClusterGenerator(scenario, pins)).obstacle()
+                : Optional.empty();
     }
 
     /** Describes in one line the faults that this exploration does not generate; empty if it has no such limit. */

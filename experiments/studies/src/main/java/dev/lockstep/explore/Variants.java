@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * The findings of an exploration. Several bugs can have one {@link FailureShape} unless it has a throw site, so such a shape keeps a few variants, any two of
- * which differ in a rare kind of log line before the failure. Each further variant needs a rarer one.
+ * which differ in most of the log lines before the failure, or in a rare one. Each further variant needs a rarer one.
  */
 @Internal
 public final class Variants {
@@ -31,6 +31,8 @@ public final class Variants {
 
     /** The factor by which the line that admits each further variant must be rarer, starting from the usual lines. */
     private static final int RARITY = 4;
+
+    private static final int MAX_RARITY = 64;
 
     private final List<Finding> findings = new ArrayList<>();
 
@@ -61,19 +63,30 @@ public final class Variants {
                 .filter(index -> FailureShape.of(current.get(index).violation()).equals(shape))
                 .boxed()
                 .toList();
-        Optional<Integer> nearest =
-                same.stream().max(Comparator.comparingLong(index -> likeness(failure, current.get(index), counts)));
-        long rare = usualCount(failure, coverage) / LongMath.pow(RARITY, same.size());
-        if (nearest.isEmpty()
-                || (same.size() < MAX_VARIANTS
-                        && failure.violation().facts().site().isEmpty()
-                        && likeness(failure, current.get(nearest.get()), counts) <= rare)) {
+        Optional<Integer> nearest = same.stream()
+                .max(Comparator.comparing((Integer index) -> haveSamePhase(failure, current.get(index)))
+                        .thenComparingLong(index -> likeness(failure, current.get(index), counts)));
+        if (nearest.isEmpty() || isVariant(failure, current.get(nearest.get()), same.size(), coverage)) {
             findings.add(finding);
             current.add(failure);
             return true;
         }
         findings.set(nearest.get(), findings.get(nearest.get()).withOccurrences(finding.times()));
         return false;
+    }
+
+    private static boolean isVariant(Capsule failure, Capsule nearest, int variants, CoverageSummary coverage) {
+        long rare = usualCount(failure, coverage) / Math.min(MAX_RARITY, LongMath.pow(RARITY, variants));
+        return variants < MAX_VARIANTS
+                && failure.violation().facts().site().isEmpty()
+                && (!haveSamePhase(failure, nearest) || likeness(failure, nearest, coverage.logKinds()) <= rare);
+    }
+
+    /** Returns false if two failures share less than half of their lines, such as one at a start and one during replication. */
+    private static boolean haveSamePhase(Capsule one, Capsule other) {
+        int shared = Sets.intersection(Set.copyOf(kindsOf(one)), Set.copyOf(kindsOf(other)))
+                .size();
+        return 2 * shared >= Math.min(kindsOf(one).size(), kindsOf(other).size());
     }
 
     /** Counts another occurrence of the logged exception that has this throw site. */

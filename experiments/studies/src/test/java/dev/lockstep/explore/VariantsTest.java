@@ -42,6 +42,12 @@ class VariantsTest {
     }
 
     @Test
+    void aFailureAfterQuiteDifferentLinesIsAVariantEvenIfTheyAreCommon() {
+        add("restarted");
+        assertThat(add("elected", "synced")).isTrue();
+    }
+
+    @Test
     void aVariantMayNotShrinkIntoAnother() {
         add("elected", "truncated", "synced");
         add("elected", "synced");

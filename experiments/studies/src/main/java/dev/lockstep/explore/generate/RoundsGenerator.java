@@ -29,9 +29,9 @@ public final class RoundsGenerator {
         } else if (!base.deployment().isLinearizable()) {
             return Optional.of("the protocol does not claim linearizability, and rounds do not check convergence");
         } else if (clusters.checks().needsPlan()) {
-            return Optional.of("its pinned fields or its checks need the faults and the load to be planned in advance");
+            return Optional.of("the fixed fields or the checks need the faults and the load to be planned in advance");
         } else if (base.controllers() != null || UpgradeGenerator.hasUpgrade(base)) {
-            return Optional.of("it has controllers or an upgrade, whose times are planned in advance");
+            return Optional.of("the times of controllers and upgrades are planned in advance");
         }
         return Optional.empty();
     }
