@@ -46,34 +46,32 @@ final class KnownFailures {
 
     /** Returns whether a node's failure is known, in which case the node crashes and the run continues. */
     synchronized boolean toleratesCrash(InvariantViolation failure) {
-        boolean isKnown = failure.invariant().equals(FailedCode.NODE) && excuses(failure, false, 0);
+        boolean isKnown = failure.invariant().equals(FailedCode.NODE) && excuses(failure);
         if (isKnown) {
             firstCrashNanos = Math.min(firstCrashNanos, failure.timeNanos());
         }
         return isKnown;
     }
 
-    /**
-     * Returns whether a violation is a known failure, or a lack of progress after one has crashed a node, and records it if so.
-     *
-     * @param isLiveness whether its check requires progress
-     */
-    synchronized boolean excuses(InvariantViolation thrown, boolean isLiveness, long nowNanos) {
+    /** Returns whether a violation is a known failure, or a lack of progress after one has crashed a node, and records it if so. */
+    boolean excuses(InvariantViolation thrown) {
+        return excuses(thrown, thrown.invariant(), false, thrown.timeNanos());
+    }
+
+    /** Leaves the named check undecided. It may differ from the violation's name if the check combines several invariants. */
+    private synchronized boolean excuses(InvariantViolation thrown, String check, boolean isLiveness, long nowNanos) {
         Violation violation = CheckLedger.toViolation(thrown);
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).matches(violation)) {
                 counts[i]++;
-                reasons.putIfAbsent(
-                        violation.invariant(),
-                        KnownFailure.PREFIX + entries.get(i).name() + " occurred");
+                reasons.putIfAbsent(check, KnownFailure.PREFIX + entries.get(i).name() + " occurred");
                 return true;
             }
         }
         boolean mayFollow = firstCrashNanos <= nowNanos && (isLiveness || needsEveryNode(violation));
         if (mayFollow) {
             reasons.putIfAbsent(
-                    violation.invariant(),
-                    KnownFailure.PREFIX + "crashed a node, which may explain this: " + violation.summary());
+                    check, KnownFailure.PREFIX + "crashed a node, which may explain this: " + violation.summary());
         }
         return mayFollow;
     }
@@ -116,7 +114,7 @@ final class KnownFailures {
 
         @Override
         Undecided intercept(InvariantViolation violation, long nowNanos) {
-            if (!excuses(violation, isLiveness, nowNanos)) {
+            if (!excuses(violation, name(), isLiveness, nowNanos)) {
                 throw violation;
             }
             return new Undecided(name(), "the rest of the run", 0, "a known failure occurred");

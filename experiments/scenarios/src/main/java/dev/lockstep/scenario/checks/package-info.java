@@ -1,7 +1,7 @@
 /**
  * Decides which checks apply to a run, with which time limits, and records their outcomes.
  *
- * <p>{@code RunChecks} creates the invariants and liveness checks that a scenario enables. {@code CheckLedger} lists every
+ * <p>{@code RunChecks} and {@code LivenessChecks} create the checks that a scenario enables. {@code CheckLedger} lists every
  * check as passed, failed, undecided or not run, and all verdicts derive from it.
  *
  * <p>Liveness is owed only under assumptions, which the other classes evaluate: {@code FaultModel} states the faults that a

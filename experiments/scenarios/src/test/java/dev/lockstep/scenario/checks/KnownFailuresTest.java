@@ -38,6 +38,26 @@ class KnownFailuresTest {
     }
 
     @Test
+    void aCheckThatCombinesInvariantsDoesNotPassAfterAKnownViolationOfOne() {
+        Scenario scenario = Scenario.fromYaml("""
+                name: membership
+                protocol: raft
+                nodes: 4
+                options: {membership: {ownTermFirst: false}}
+                workload: {openLoop: {rate: 10}}
+                randomAdministration: {actions: 50}
+                faults:
+                  - isolate: {node: leader, at: 3s, lasts: 3s, every: 5s, times: 3}
+                  - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
+                duration: 40s
+                checks: {known: [{name: A, check: leader-completeness, message: lacks entry}]}
+                """);
+
+        assertThat(Runner.run(scenario, 81).checks())
+                .anyMatch(check -> check.name().equals("raft-safety") && check.status() == CheckStatus.UNDECIDED);
+    }
+
+    @Test
     void anEntryThatDoesNotOccurLeavesARunPassed() {
         assertThat(CheckStatus.of(run("NONE", "{name: A, message: no answer}").checks()))
                 .isEqualTo(CheckStatus.PASSED);

@@ -1,0 +1,63 @@
+package dev.lockstep.scenario.checks;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The checks of one run in the order of its ledger, including those that do not run. */
+final class CheckList {
+
+    private final List<Invariant> all = new ArrayList<>();
+    private final List<Invariant> active = new ArrayList<>();
+    private final List<Invariant> ofProtocol = new ArrayList<>();
+    private final List<Undecided> undecided = new ArrayList<>();
+
+    /**
+     * Adds an enabled check.
+     *
+     * @param obstacle why this run cannot decide it, or null
+     */
+    void add(Invariant check, @Nullable String obstacle) {
+        if (obstacle == null) {
+            all.add(check);
+            active.add(check);
+        } else {
+            skip(check.name(), obstacle);
+            addUndecided(new Undecided(check.name(), "the whole run", 0, obstacle));
+        }
+    }
+
+    /** Adds an enabled check that is deferrable if the protocol's code, which it calls, is. */
+    void addOfProtocol(Invariant check, @Nullable String obstacle) {
+        ofProtocol.add(check);
+        add(check, obstacle);
+    }
+
+    void skip(String name, String reason) {
+        all.add(Invariant.notApplicable(name, reason));
+    }
+
+    void addUndecided(Undecided outcome) {
+        undecided.add(outcome);
+    }
+
+    /** Returns every check, with placeholders for those that do not run. */
+    List<Invariant> all() {
+        return List.copyOf(all);
+    }
+
+    List<Invariant> active() {
+        return List.copyOf(active);
+    }
+
+    List<Invariant> ofProtocol() {
+        return List.copyOf(ofProtocol);
+    }
+
+    /** Returns the undecided outcomes that no active check reports. */
+    List<Undecided> undecided() {
+        return List.copyOf(undecided);
+    }
+}

@@ -1,0 +1,300 @@
+package dev.lockstep.scenario.checks;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.Observer;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.AnySuccess;
+import dev.lockstep.measure.ClientMeasure;
+import dev.lockstep.measure.CoreLiveness;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.NodeOverride;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The checks of one run that require progress or timely messages, so that overload or a crashed node can excuse them. */
+final class LivenessChecks {
+
+    private static final String CONVERGENCE = "convergence";
+
+    /** An accuracy check of this name has bounds of a few hops, which depend on the exact options. */
+    private static final String STABILITY = "stability";
+
+    /** Far above the delay of the default network, CPU and disk. */
+    private static final Duration DEFAULT_ENVIRONMENT_HOP = Duration.ofMillis(10);
+
+    private final CheckedRun run;
+    private final Checks settings;
+    private final Deployment<?> deployment;
+    private final GroupIds groups;
+    private final MachineSaturation saturation;
+    private final CheckList checks;
+    private final KnownFailures known;
+    private @Nullable SynchronyMonitor monitor;
+    private @Nullable ProgressCheck progress;
+
+    /** Adds the checks that the scenario enables to a list, and the others as skipped. */
+    LivenessChecks(CheckedRun run, CheckList checks, KnownFailures known) {
+        this.run = run;
+        this.settings = run.scenario().checks();
+        this.deployment = run.scenario().deployment();
+        this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
+        this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
+        this.checks = checks;
+        this.known = known;
+        addProgress();
+        addLiveness();
+        addCoreLiveness();
+        addAccuracy(false);
+        addAccuracy(true);
+    }
+
+    /**
+     * Adds the accuracy checks if the protocol has no operations and nothing disturbs it, because no other check then has
+     * anything to examine.
+     */
+    void addAccuracyIfIdle() {
+        Scenario scenario = run.scenario();
+        if (monitor != null
+                || !settings.invariants()
+                || !scenario.workload().equals(OperationKinds.IDLE)
+                || !scenario.hasDefaultEnvironment()
+                || !OperationKinds.supported(
+                                Protocols.named(scenario.protocol()), scenario.options(), OpenLoop.defaults())
+                        .isEmpty()) {
+            return;
+        }
+        Synchrony synchrony = new Synchrony(Duration.ZERO, DEFAULT_ENVIRONMENT_HOP);
+        SynchronyMonitor queues = new SynchronyMonitor(synchrony, scenario.duration(), scenario.nodes(), run.network());
+        for (Invariant check : deployment.accuracy(synchrony, false)) {
+            monitor = queues;
+            add(queues.guard(check), null);
+        }
+    }
+
+    List<Watchdog> watchdogs() {
+        return progress == null ? List.of() : progress.watchdogs();
+    }
+
+    Optional<Observer> monitor() {
+        return Optional.ofNullable(monitor);
+    }
+
+    void watch(Simulation simulation) {
+        saturation.watch(simulation);
+        if (monitor != null) {
+            monitor.watch(simulation);
+        }
+        if (progress != null) {
+            progress.watch(simulation);
+        }
+    }
+
+    void shareOperations(ClientMeasure metrics, Predicate<Observer> followsMetrics) {
+        if (progress != null && followsMetrics.test(progress.invariant())) {
+            List<Watchdog> watchdogs = progress.watchdogs();
+            for (int group = 0; group < watchdogs.size(); group++) {
+                watchdogs.get(group).shareOperations(metrics, group);
+            }
+        }
+    }
+
+    void stoppedEarly() {
+        if (progress != null) {
+            progress.stoppedEarly();
+        }
+    }
+
+    boolean needsLongerRun(Duration before) {
+        return progress != null && progress.needsLongerRun(before);
+    }
+
+    private void addProgress() {
+        Duration timeout = settings.watchdog();
+        if (timeout == null) {
+            checks.skip(Watchdog.NAME, "checks.watchdog is not set");
+            return;
+        }
+        progress = new ProgressCheck(run, timeout, saturation);
+        addGuarded(progress.invariant(), null);
+    }
+
+    /** Adds the checks of what must eventually hold once all faults have healed. */
+    private void addLiveness() {
+        Duration recovery = settings.recovery();
+        Duration hop = settings.synchronousHop();
+        List<Invariant> bounds = new ArrayList<>();
+        List<Invariant> convergence = List.of();
+        if (recovery != null || hop != null) {
+            Optional<Duration> healed = run.healing().healed();
+            Duration since = healed.orElse(run.scenario().duration());
+            String obstacle =
+                    healed.isPresent() ? whyBoundsDoNotApply() : run.healing().whyNotHealed();
+            if (recovery != null) {
+                bounds.add(recovery(since, recovery, Recovery.Allowance.NONE, check -> withAdvice(check, "recovery")));
+            }
+            if (hop != null) {
+                Synchrony synchrony = new Synchrony(since, hop);
+                Duration longest = Objects.requireNonNullElse(
+                        deployment.patience(synchrony), run.scenario().duration());
+                monitor = new SynchronyMonitor(synchrony, longest, run.cluster().replicas(), run.network());
+                boolean mayThrottle = ThrottleGuard.isNeeded(run.scenario());
+                Optional.ofNullable(deployment.livenessBound(synchrony))
+                        .map(bound -> recovery(
+                                since,
+                                bound,
+                                DerivedDeadlines.ofRecovery(run),
+                                check -> ThrottleGuard.wrapIf(mayThrottle, check, bound)))
+                        .map(check -> DerivedDeadlines.guard(run, check))
+                        .map(monitor::guard)
+                        .ifPresent(bounds::add);
+                convergence = deployment.convergence(synchrony).stream()
+                        .map(check -> DerivedDeadlines.guard(run, check))
+                        .map(monitor::guard)
+                        .toList();
+            }
+            bounds.forEach(check -> add(check, obstacle));
+            convergence.forEach(check -> add(check, obstacle));
+        }
+        if (bounds.isEmpty()) {
+            checks.skip(Recovery.NAME, "checks.recovery is not set");
+        }
+        if (convergence.isEmpty()) {
+            boolean needsHop = hop == null && run.cluster().kinds().isEmpty();
+            checks.skip(CONVERGENCE, needsHop ? "checks.synchronousHop is not set" : "the protocol declares none");
+        }
+    }
+
+    private Invariant recovery(
+            Duration since, Duration bound, Recovery.Allowance allowance, UnaryOperator<Invariant> wrapper) {
+        AnySuccess anySuccess = new AnySuccess();
+        return groups.perGroup(group ->
+                wrapper.apply(saturation.guard(new Recovery(since, bound, allowance, anySuccess), group, bound)));
+    }
+
+    private void addCoreLiveness() {
+        Liveness liveness = settings.liveness();
+        if (liveness == null) {
+            return;
+        }
+        CoreLiveness.Demand demand = new CoreLiveness.Demand(
+                liveness.from(),
+                run.healing().settledAfter(liveness.from()),
+                liveness.within(),
+                liveness.optional(),
+                DerivedDeadlines.ofLiveness(deployment, liveness));
+        boolean mayThrottle = liveness.optional() && ThrottleGuard.isNeeded(run.scenario());
+        addGuarded(
+                groups.perGroup(group -> withAdvice(
+                        saturation.guard(
+                                DerivedDeadlines.guardLiveness(
+                                        run,
+                                        liveness,
+                                        ThrottleGuard.wrapIf(
+                                                mayThrottle,
+                                                new CoreLiveness(
+                                                        groups.one(),
+                                                        node -> groups.inRun(group, node),
+                                                        deployment.guarantees(),
+                                                        demand),
+                                                liveness.within())),
+                                group,
+                                liveness.within()),
+                        "liveness.within")),
+                ReplicaSettings.differInOptions(run.scenario())
+                        ? "the faults that the protocol tolerates are unknown for replicas with different options"
+                        : null);
+    }
+
+    /**
+     * Wraps a check so that its violation explains how to change the time limit, unless the protocol declares its own
+     * bound.
+     */
+    private Invariant withAdvice(Invariant check, String field) {
+        return deployment.usesBuiltInStore()
+                        || deployment.capabilities().declares().livenessBound()
+                ? check
+                : PresumedCheck.timeLimit(check, field);
+    }
+
+    /** Returns why the protocol's bounds do not apply, or null. It derives them from a single set of options. */
+    private @Nullable String whyBoundsDoNotApply() {
+        return ReplicaSettings.differInOptions(run.scenario()) && settings.synchronousHop() != null
+                ? "the protocol's bounds do not apply to replicas with different options"
+                : null;
+    }
+
+    /** Adds the checks of properties that must hold while no message is lost or late. */
+    private void addAccuracy(boolean oneLinkDown) {
+        Duration hop = settings.synchronousHop();
+        if (hop == null || monitor == null) {
+            return; // the ledger already has one entry for all checks that need a synchronous hop
+        }
+        Optional<Duration> since = oneLinkDown
+                ? run.healing().healedExceptOneLink()
+                : run.healing().healed();
+        Synchrony synchrony = new Synchrony(since.orElse(run.scenario().duration()), hop);
+        for (Invariant check : deployment.accuracy(synchrony, oneLinkDown)) {
+            String obstacle;
+            if (since.isPresent()) {
+                obstacle = whyAccuracyDoesNotApply(hop);
+            } else {
+                obstacle = oneLinkDown
+                        ? "a single broken link is never the only fault"
+                        : run.healing().whyNotHealed();
+            }
+            if (obstacle != null) {
+                checks.skip(check.name(), obstacle);
+            } else if (!check.name().equals(STABILITY)) {
+                add(monitor.guard(check), null);
+            } else if (changesOptions()) {
+                checks.skip(STABILITY, "options may change during the run");
+            } else {
+                add(monitor.guardTightBound(check), null);
+            }
+        }
+    }
+
+    private boolean changesOptions() {
+        List<NodeOverride> overrides = run.scenario().overrides();
+        return run.scenario().controllers() != null
+                || (overrides != null && overrides.stream().anyMatch(override -> override.options() != null));
+    }
+
+    private @Nullable String whyAccuracyDoesNotApply(Duration hop) {
+        boolean isTimely = new Environment(run.scenario())
+                .synchronousHop()
+                .filter(actual -> actual.compareTo(hop) <= 0)
+                .isPresent();
+        return isTimely ? whyBoundsDoNotApply() : "messages may be lost or take longer than checks.synchronousHop";
+    }
+
+    private void add(Invariant check, @Nullable String obstacle) {
+        checks.add(known.guard(check, true), obstacle);
+    }
+
+    /** Adds a check that is deferrable like the protocol's code, unless it reads the queues of shared machines. */
+    private void addGuarded(Invariant check, @Nullable String obstacle) {
+        if (saturation.isNeeded()) {
+            add(check, obstacle);
+        } else {
+            checks.addOfProtocol(known.guard(check, true), obstacle);
+        }
+    }
+}
