@@ -1,6 +1,10 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
@@ -9,6 +13,7 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -27,6 +32,7 @@ public final class Consequences {
         // shrinking ends a run just after its violation
         Scenario scenario =
                 shrunk.toBuilder().duration(shrunk.duration().multipliedBy(2)).build();
+        Set<FailureShape> ofInvariants = new LinkedHashSet<>();
         Violation last = capsule.violation();
         while (last != null && last.isOfCheck() && shapes.size() < MAX_RUNS) {
             KnownFailure skipped = new KnownFailure(
@@ -36,11 +42,47 @@ public final class Consequences {
             scenario = scenario.toBuilder()
                     .checks(scenario.checks().withKnown(skipped))
                     .build();
-            last = Runner.prepare(scenario, capsule.seed())
+            List<Observer> observers = scenario.deployment().invariants().stream()
+                    .<Observer>map(check -> new ContinuedCheck(check, ofInvariants))
+                    .toList();
+            last = Runner.prepare(scenario, capsule.seed(), observers)
                     .findViolation(progress)
                     .filter(next -> shapes.add(FailureShape.of(next)))
                     .orElse(null);
         }
+        shapes.addAll(ofInvariants);
         return shapes;
+    }
+
+    /** Collects every violation of a check. One check may combine many invariants, and a known failure ends all of them. */
+    private static final class ContinuedCheck implements Observer {
+
+        private final Invariant check;
+        private final Set<FailureShape> shapes;
+        private boolean isBroken;
+
+        ContinuedCheck(Invariant check, Set<FailureShape> shapes) {
+            this.check = check;
+            this.shapes = shapes;
+        }
+
+        @Override
+        public List<Class<? extends ProtocolEvent>> interests() {
+            return check.interests();
+        }
+
+        @Override
+        public void observe(long timeNanos, int node, ProtocolEvent event) {
+            try {
+                if (!isBroken) {
+                    check.observe(timeNanos, node, event);
+                }
+            } catch (InvariantViolation violation) {
+                shapes.add(FailureShape.of(new Violation(
+                        violation.invariant(), violation.detail(), 0, timeNanos, node, violation.facts())));
+            } catch (RuntimeException inconsistentAfterViolation) {
+                isBroken = true;
+            }
+        }
     }
 }

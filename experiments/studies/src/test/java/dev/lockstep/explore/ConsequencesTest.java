@@ -1,0 +1,37 @@
+package dev.lockstep.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.shrink.FailureShape;
+import dev.lockstep.store.Capsule;
+import org.junit.jupiter.api.Test;
+
+class ConsequencesTest {
+
+    @Test
+    void aLostEntryGoesOnToViolateOtherInvariantsOfTheSameCheck() {
+        Scenario scenario = Scenario.fromYaml("""
+                name: membership
+                protocol: raft
+                nodes: 4
+                options: {membership: {ownTermFirst: false}}
+                workload: {openLoop: {rate: 10}}
+                randomAdministration: {actions: 50}
+                faults:
+                  - isolate: {node: leader, at: 3s, lasts: 3s, every: 5s, times: 3}
+                  - dropMessages: {type: AppendEntries, to: 2, at: 3s, lasts: 15s}
+                duration: 40s
+                """);
+        Violation first = Runner.prepare(scenario, 81)
+                .findViolation(ProgressListener.NONE)
+                .orElseThrow();
+
+        assertThat(Consequences.of(Capsule.of(Runner.prepare(scenario, 81), first), ProgressListener.NONE))
+                .map(FailureShape::check)
+                .contains("leader-completeness", "committed-stays");
+    }
+}
