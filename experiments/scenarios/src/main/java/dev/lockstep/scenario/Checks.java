@@ -312,7 +312,9 @@ public record Checks(
                 .withKnownOf(other);
     }
 
-    private Checks withKnownOf(Checks other) {
+    /** Returns a copy that takes {@link #known} from other checks. */
+    @Internal
+    public Checks withKnownOf(Checks other) {
         return RecordCopy.with(this, "known", other.known);
     }
 

@@ -8,6 +8,7 @@ import com.google.common.hash.Hashing;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.PlannedRun;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -78,8 +79,11 @@ public final class CorpusStore {
         for (Path file : list(directory)) {
             try {
                 RunFile stored = FORMAT.read(file, RunFile.class);
+                Scenario scenario = ScenarioTree.ofStored(stored.scenario).bind();
+                // a failure that was known then must not be hidden now, nor the reverse
+                Checks checks = scenario.checks().withKnownOf(plan.scenario().checks());
                 PlannedRun run =
-                        new PlannedRun(ScenarioTree.ofStored(stored.scenario).bind(), stored.seed);
+                        new PlannedRun(scenario.toBuilder().checks(checks).build(), stored.seed);
                 requireApplies(run, plan);
                 store.files.put(run, file);
             } catch (IllegalArgumentException e) {

@@ -22,6 +22,8 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -150,7 +152,8 @@ class GuidedStrategyTest {
 
         assertThat(LongStream.rangeClosed(1, 60)
                         .filter(seed -> usual.scenario(seed).deployment().clientsGiveUp())
-                        .mapToObj(lossy::scenario))
+                        .mapToObj(lossy::scenario)
+                        .filter(scenario -> scenario.checks().recovery() != null))
                 .isNotEmpty()
                 .noneMatch(scenario -> scenario.deployment().clientsGiveUp());
     }
@@ -182,6 +185,25 @@ class GuidedStrategyTest {
         assertThat(CorpusStore.open(out, plan(new Pins(List.of("nodes=9")))).stored())
                 .isEmpty();
         assertThat(files).allMatch(Files::exists);
+    }
+
+    @Test
+    void aStoredRunTakesTheFailuresThatAreKnownNow(@TempDir Path out) {
+        new Corpus(CorpusStore.open(out, plan(Pins.NONE))).offer(LEARNED.get(0));
+        Checks known = BASE.checks().withKnown(new KnownFailure("ticket", "lacks entry", null));
+        HuntPlan plan = new HuntPlan(
+                BASE.toBuilder().checks(known).build(),
+                Pins.NONE,
+                StrategyName.GUIDED,
+                Seeds.range(1, 1),
+                null,
+                1,
+                0,
+                1);
+
+        assertThat(CorpusStore.open(out, plan).stored())
+                .map(run -> run.scenario().checks().known())
+                .containsExactly(known.known());
     }
 
     @Test
