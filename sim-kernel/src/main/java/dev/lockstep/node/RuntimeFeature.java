@@ -29,7 +29,10 @@ public enum RuntimeFeature {
     MULTICAST_INTERFACE(4),
     /** A {@code SHA1PRNG} honours its seed. */
     SEEDED_SHA1PRNG(4),
-    /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
+    /**
+     * The built-in protocols limit their retries and the requests in flight. A PBFT replica catches up under load, and a primary
+     * continues after the batches that were forwarded to it.
+     */
     FLOW_CONTROL(5),
     /** Controllers see the service times and planned stops of machines, so the balancer drains slow and stopping ones. */
     MACHINE_CONDITIONS(5),
