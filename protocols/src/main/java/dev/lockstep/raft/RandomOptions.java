@@ -54,7 +54,7 @@ final class RandomOptions {
     }
 
     private Persistence persistence() {
-        return base.persistence() == Persistence.SERIAL
+        return base.persistence() == Persistence.SERIAL || draw.rarely("serial")
                 ? Persistence.SERIAL
                 : draw.oneOf("persistence", List.of(Persistence.BLOCKING, Persistence.BACKGROUND));
     }
@@ -87,7 +87,7 @@ final class RandomOptions {
                 draw.happens("check quorum", HALF),
                 stickiness,
                 transfers,
-                base.elections().preferLongestConnected());
+                base.elections().preferLongestConnected() || draw.rarely("longest connected"));
     }
 
     private ReplicationOptions replication() {
@@ -103,7 +103,7 @@ final class RandomOptions {
                 draw.rarely("narrow pipeline") ? draw.oneOf("pipeline bytes", List.of(1, 1_000)) : 32 << 20,
                 draw.oneOf("silent", List.of(0, 1, 3)),
                 draw.happens("parallel", HALF),
-                base.replication().pipelineMessages(),
+                draw.mostly("pipeline messages", base.replication().pipelineMessages(), List.of(1, 3)),
                 base.replication().exitOnLostLog());
     }
 
@@ -118,7 +118,7 @@ final class RandomOptions {
                 byBytes ? draw.oneOf("times last", List.of(0.0, 0.5, 4.0)) : 0,
                 draw.mostly("trailing", draw.oneOf("trailing", List.of(0, 0, 3, 20)), List.of(1)),
                 Math.max(minChunkBytes(), draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20))),
-                base.snapshots().incremental(),
+                base.snapshots().incremental() || draw.rarely("incremental"),
                 draw.oneOf("snapshot window", List.of(1, 2, 32)),
                 draw.rarely("snapshot throttle") ? throttle() : 0);
     }

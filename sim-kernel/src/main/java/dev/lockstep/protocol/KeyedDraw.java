@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Internal;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.List;
@@ -15,6 +16,7 @@ public final class KeyedDraw {
     private static final double RARELY = 0.1;
 
     private final long key;
+    private final double rarity;
 
     /**
      * Creates the source for one item.
@@ -25,7 +27,18 @@ public final class KeyedDraw {
      * @param number the index of the item among those of its kind, from 0
      */
     public KeyedDraw(long seed, String plan, String kind, int number) {
-        this.key = Mix.key(seed, ContentHash.hash(plan), ContentHash.hash(kind), number, 0);
+        this(Mix.key(seed, ContentHash.hash(plan), ContentHash.hash(kind), number, 0), RARELY);
+    }
+
+    private KeyedDraw(long key, double rarity) {
+        this.key = key;
+        this.rarity = rarity;
+    }
+
+    /** Returns a source of the same values, for which {@link #rarely} has this probability. */
+    @Internal
+    public KeyedDraw withRarity(double probability) {
+        return new KeyedDraw(key, probability);
     }
 
     /** Returns 64 random bits. The same purpose always yields the same bits. */
@@ -48,9 +61,9 @@ public final class KeyedDraw {
         return Draws.happens(bits(purpose), probability);
     }
 
-    /** Returns true with probability 0.1, for enabling an unusual feature. */
+    /** Returns true with probability 0.1, for enabling an unusual feature. Exploration raises it in some runs. */
     public boolean rarely(String purpose) {
-        return happens("unusual " + purpose, RARELY);
+        return happens("unusual " + purpose, rarity);
     }
 
     /** Returns the usual value, or {@linkplain #rarely rarely} one of the others. */

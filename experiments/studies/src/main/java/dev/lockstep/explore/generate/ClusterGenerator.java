@@ -40,10 +40,10 @@ public final class ClusterGenerator {
     private static final List<Integer> LARGE_SIZES = List.of(6, 8, 9, 10);
 
     /** The fraction of the runs that have a size or some options at an edge. */
-    private static final double AT_EDGES = 0.3;
+    private static final double AT_EDGES = 1.0 / 3;
 
-    /** The description of a run whose configuration has no guarantee of liveness. */
-    private static final String SAFETY_ONLY = "at an edge of the valid configurations, where only safety is checked";
+    /** The probability of each unusual feature in such a run. An option often matters only while its feature is enabled. */
+    private static final double UNUSUAL_AT_EDGES = 0.35;
 
     /** Two round trips, plus an allowance for queueing. */
     private static final int HOPS_PER_TIMEOUT = 7;
@@ -65,7 +65,6 @@ public final class ClusterGenerator {
                 .build();
         this.idle = FaultSchedule.NONE
                 .addTo(base.toBuilder())
-                .description(isSafetyOnly(base) ? "" : base.description())
                 .pauses(null)
                 .workload(OperationKinds.IDLE)
                 .checks(Checks.none())
@@ -132,7 +131,7 @@ public final class ClusterGenerator {
     }
 
     /** Returns a cluster of any size, without faults, load or checks. */
-    Scenario any(KeyedDraw draw) {
+    GeneratedCluster any(KeyedDraw draw) {
         return sometimesAtEdges(draw, draw.oneOf("nodes", sizes(draw)));
     }
 
@@ -144,27 +143,25 @@ public final class ClusterGenerator {
         return isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0);
     }
 
-    /** Returns whether a generated cluster has a configuration for which the protocol guarantees no progress. */
-    static boolean isSafetyOnly(Scenario cluster) {
-        return cluster.description().equals(SAFETY_ONLY);
-    }
-
     /** Like {@link #cluster(KeyedDraw, Cluster)}, but some runs get an extreme size or extreme options. */
-    Scenario sometimesAtEdges(KeyedDraw draw, Cluster usual) {
+    GeneratedCluster sometimesAtEdges(KeyedDraw draw, Cluster usual) {
         if (!allowsEdges() || !draw.happens("edges", AT_EDGES)) {
-            return cluster(draw, usual);
+            return new GeneratedCluster(cluster(draw, usual), true);
         }
         // a high fan-out would make a larger cluster too expensive
         boolean isLarge = usual.replicas() > Collections.max(LARGE_SIZES) * base.groups();
         Cluster size = isLarge || draw.happens("edge size", 0.3) ? edgeSize(draw, usual) : usual;
-        Deployment<?> ordinary = cluster(draw, size).deployment();
-        boolean isLive = OptionEdges.declared(ordinary) == Guarantees.ALL && draw.happens("live edges", 0.7);
-        Record options = OptionEdges.move(ordinary, isLive ? Guarantees.ALL : Guarantees.SAFETY, pins, draw);
-        if (options.equals(ordinary.options()) && size.equals(usual)) {
-            return cluster(draw, usual);
+        Scenario before = cluster(draw, size, draw.withRarity(UNUSUAL_AT_EDGES));
+        Deployment<?> start = before.deployment();
+        boolean isLive = OptionEdges.declared(start) == Guarantees.ALL && draw.happens("live edges", 2.0 / 3);
+        Record options = OptionEdges.move(start, isLive ? Guarantees.ALL : Guarantees.SAFETY, pins, draw);
+        if (options.equals(start.options()) && size.equals(usual)) {
+            return new GeneratedCluster(before, true);
         }
         Scenario moved = cluster(draw, size, options);
-        return isLive ? moved : moved.toBuilder().description(SAFETY_ONLY).build();
+        boolean addsGivingUp = moved.deployment().clientsGiveUp() && !start.clientsGiveUp();
+        return new GeneratedCluster(
+                moved, isLive && !addsShortTimeout(moved, before) && (!addsGivingUp || allowsGivingUp(draw)));
     }
 
     /**
@@ -175,7 +172,6 @@ public final class ClusterGenerator {
         Deployment<?> deployment = base.deployment();
         return checks.mayOmitLiveness()
                 && !pins.has("checks")
-                && !pins.has("description")
                 && base.overrides() == null
                 && base.controllers() == null
                 && !deployment.capabilities().isDefinedByOptions()
@@ -194,20 +190,21 @@ public final class ClusterGenerator {
      * the generated ones are too short.
      */
     Scenario cluster(KeyedDraw draw, Cluster size) {
+        return cluster(draw, size, draw);
+    }
+
+    private Scenario cluster(KeyedDraw draw, Cluster size, KeyedDraw optionDraw) {
         Deployment<?> own = ReplicaSettingsGenerator.addPreload(idle, draw)
                 .nodes(size.replicas())
                 .clients(size.clients())
                 .unvalidated()
                 .deployment();
-        // Client timeouts fail operations without any bug if success is required as soon as the faults end, if the
-        // network keeps losing messages, or if an administrator removes a client's server.
-        boolean mayGiveUp =
-                own.clientsGiveUp() || !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
+        boolean mayGiveUp = own.clientsGiveUp() || allowsGivingUp(draw);
         // the user's own deadline was chosen for the user's options
         boolean mayBeSlow = own.mayRecoverSlowly() || !(checks.hasDeadline() || checks.mustBeDecided());
         Record options = OptionGenerator.of(
                 own,
-                draw,
+                optionDraw,
                 other -> (mayGiveUp || !other.clientsGiveUp())
                         && (mayBeSlow || !other.mayRecoverSlowly())
                         && checks.applyTo(other));
@@ -218,10 +215,21 @@ public final class ClusterGenerator {
         Scenario ownTimeouts =
                 cluster(draw, size, pins.withTimeoutsOf(base.options()).options(options, idle, size));
         // a generated option may enable a timeout that the user's options leave unused
-        FaultModel model = new FaultModel(ownTimeouts);
-        boolean addsShortTimeout = !model.timeoutsCover(HOPS_PER_TIMEOUT)
-                && model.shortestTimeout().compareTo(new FaultModel(base).shortestTimeout()) < 0;
-        return addsShortTimeout ? cluster(draw, size, base.options()) : ownTimeouts;
+        return addsShortTimeout(ownTimeouts, base) ? cluster(draw, size, base.options()) : ownTimeouts;
+    }
+
+    /**
+     * Client timeouts fail operations without any bug if success is required as soon as the faults end, if the network
+     * keeps losing messages, or if an administrator removes a client's server.
+     */
+    private boolean allowsGivingUp(KeyedDraw draw) {
+        return !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
+    }
+
+    private static boolean addsShortTimeout(Scenario changed, Scenario original) {
+        FaultModel model = new FaultModel(changed);
+        return !model.timeoutsCover(HOPS_PER_TIMEOUT)
+                && model.shortestTimeout().compareTo(new FaultModel(original).shortestTimeout()) < 0;
     }
 
     private Scenario cluster(KeyedDraw draw, Cluster size, Record options) {

@@ -171,13 +171,16 @@ final class ExploredChecks {
      * @param hop the bound on the duration of a hop after that time; empty if the network keeps losing messages
      */
     Plan plan(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
-        if (ClusterGenerator.isSafetyOnly(model.scenario())) {
-            return new Plan(safety(), Duration.ZERO);
-        }
+
         Plan plan = planOfProtocol(deployment, model, healed, hop);
         return new Plan(
                 plan.checks().withApplicationChecksOf(requested),
                 Comparators.max(plan.horizon(), ApplicationChecks.timeToDecide(base, deployment)));
+    }
+
+    /** Returns the checks of a run that need not make progress. */
+    Plan planOfSafety() {
+        return new Plan(safety(), Duration.ZERO);
     }
 
     private Plan planOfProtocol(Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
@@ -238,11 +241,7 @@ final class ExploredChecks {
         Deployment<?> deployment = cluster.deployment();
         List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
-        if (endsQuietly
-                || checksLeaks()
-                || cluster.clients() == 0
-                || !servesClients
-                || ClusterGenerator.isSafetyOnly(cluster)) {
+        if (endsQuietly || checksLeaks() || cluster.clients() == 0 || !servesClients) {
             return quiet;
         }
         List<Ending> endings = new ArrayList<>(deployment.capabilities().isStateVisible() ? quiet : List.of());
@@ -294,20 +293,20 @@ final class ExploredChecks {
         }
 
         // a stall may begin some time after the healing
-        return new Plan(
-                safety().withLiveness(liveness).withApplicationChecksOf(requested), within.plus(within.dividedBy(4)));
+        return new Plan(safety().withLiveness(liveness), within.plus(within.dividedBy(4)));
     }
 
     private Checks safety() {
         return new Checks(
-                true,
-                null,
-                null,
-                linearizability,
-                null,
-                null,
-                requested.nodeFailures(),
-                requested.restartFailedAfter());
+                        true,
+                        null,
+                        null,
+                        linearizability,
+                        null,
+                        null,
+                        requested.nodeFailures(),
+                        requested.restartFailedAfter())
+                .withApplicationChecksOf(requested);
     }
 
     /** Returns the protocol's own recovery bound, or empty if it has none for these options and this synchrony. */
@@ -344,7 +343,9 @@ final class ExploredChecks {
         /** All faults heal and the load continues for a long time. */
         LOADED,
         /** Only a quorum heals, and the load continues to the end: the liveness mode of TigerBeetle's simulator. */
-        CORE_ONLY;
+        CORE_ONLY,
+        /** Like {@link #QUIET}, without liveness checks, for a configuration that guarantees no progress. */
+        SAFETY_ONLY;
 
         boolean isLoaded() {
             return this == LOADED || this == CORE_ONLY;

@@ -58,6 +58,13 @@ record NumericOption(List<RecordComponent> path) {
         return type() == Duration.class;
     }
 
+    /** Returns whether both options are durations, or integers of the same record. */
+    boolean isComparableTo(NumericOption other) {
+        boolean areSiblings = last().getDeclaringRecord().equals(other.last().getDeclaringRecord());
+        return !name().equals(other.name())
+                && (isDuration() ? other.isDuration() : isInteger() && other.isInteger() && areSiblings);
+    }
+
     /** Returns the guarantees that the innermost {@link AtEdges} declares, or else the given ones. */
     Guarantees guarantees(Guarantees undeclared) {
         return path.stream()
@@ -108,6 +115,10 @@ record NumericOption(List<RecordComponent> path) {
     }
 
     private Class<?> type() {
-        return path.get(path.size() - 1).getType();
+        return last().getType();
+    }
+
+    private RecordComponent last() {
+        return path.get(path.size() - 1);
     }
 }

@@ -95,7 +95,8 @@ final class RecoveryPhase {
         this.faulty = withinModel(
                 scheduled, clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt));
         this.deployment = faulty.deployment();
-        this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times);
+        // the liveness bounds do not allow for the time to transfer a large state
+        this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times, ending == Ending.SAFETY_ONLY);
         this.faults = new ArrayList<>(faulty.faults().faults());
         HealingTimes healingTimes = HealingTimes.of(faulty, seed);
         this.earlier = healingTimes.plan().faults();
@@ -153,7 +154,8 @@ final class RecoveryPhase {
     }
 
     private ScenarioBuilder endQuietly(Load load) {
-        ExploredChecks.Plan plan = checks.plan(deployment, model, healed, hop());
+        ExploredChecks.Plan plan =
+                ending == Ending.SAFETY_ONLY ? checks.planOfSafety() : checks.plan(deployment, model, healed, hop());
         if (checks.checksLeaks()) {
             return endAfterSteadyLoad(load, plan);
         }

@@ -47,12 +47,13 @@ public final class ShortRunGenerator {
 
     /** Samples a cluster that is not at an edge, so that every guarantee of the protocol is checked. */
     public static ShortRunGenerator ordinary(ClusterGenerator clusters, KeyedDraw draw) {
-        return new ShortRunGenerator(clusters, draw, clusters.cluster(draw, clusters.smallSize(draw)));
+        return new ShortRunGenerator(
+                clusters, draw, new GeneratedCluster(clusters.cluster(draw, clusters.smallSize(draw)), true));
     }
 
-    private ShortRunGenerator(ClusterGenerator clusters, KeyedDraw draw, Scenario cluster) {
+    private ShortRunGenerator(ClusterGenerator clusters, KeyedDraw draw, GeneratedCluster generated) {
         this.clusters = clusters;
-        this.cluster = cluster;
+        this.cluster = generated.scenario();
         this.model = new FaultModel(cluster);
         this.focus = FocusGroup.of(draw, cluster);
         this.catalog = clusters.catalogs().of(cluster);
@@ -61,7 +62,7 @@ public final class ShortRunGenerator {
                 .filter(variant -> variant.budget() != Budget.FAULTY_CLIENT
                         || !clusters.checks().mustBeDecided())
                 .toList();
-        this.endings = clusters.checks().endings(model);
+        this.endings = generated.isLive() ? clusters.checks().endings(model) : List.of(Ending.SAFETY_ONLY);
         settings.put(Setting.ENDING, endings);
         if (cluster.clients() > 0 && !clusters.pins().has("workload")) {
             settings.putAll(ShortLoad.settings(clusters, cluster));
@@ -183,7 +184,7 @@ public final class ShortRunGenerator {
         if (endings.contains(Ending.CORE_ONLY) && run.steps().stream().anyMatch(Step::isPermanent)) {
             return Ending.CORE_ONLY;
         }
-        return run.steps().size() > 1 ? clusters.checks().ending(draw, model) : endings.get(0);
+        return run.steps().size() > 1 && endings.size() > 1 ? clusters.checks().ending(draw, model) : endings.get(0);
     }
 
     /** Returns the faults that begin once the others have healed, in a protocol that needs no quorum. */

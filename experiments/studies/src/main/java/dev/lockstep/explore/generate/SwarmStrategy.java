@@ -55,12 +55,13 @@ public final class SwarmStrategy implements Strategy {
 
     private Scenario generate(long seed, SortedMap<StepType, Integer> stepCounts) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Scenario cluster = clusters.any(draw);
+        GeneratedCluster generated = clusters.any(draw);
+        Scenario cluster = generated.scenario();
         FaultModel model = new FaultModel(cluster);
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
         Duration warmUp = PowerFailures.of(cluster, seed).warmUp();
         Duration from = scale.shortest().multipliedBy(2).plus(warmUp);
-        Ending ending = usesPriorities || isFaultFree(seed) ? checks.quietEnding(draw) : checks.ending(draw, model);
+        Ending ending = generated.isLive() ? ending(seed, draw, model) : Ending.SAFETY_ONLY;
         // liveness bounds grow with the fault-injection phase, and sustaining load until they expire is expensive
         Duration healAt = from.plus(scale.sample(draw, "trouble", 20, ending.isLoaded() ? 20 : 80));
         FaultTiming times = FaultTiming.of(cluster, model.environment(), healAt);
@@ -76,6 +77,10 @@ public final class SwarmStrategy implements Strategy {
         }
         return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, ending)
                 .scenario((stop, loads) -> List.of(load(loads, scale.shortest(), stop)), null);
+    }
+
+    private Ending ending(long seed, KeyedDraw draw, FaultModel model) {
+        return usesPriorities || isFaultFree(seed) ? checks.quietEnding(draw) : checks.ending(draw, model);
     }
 
     private Workload load(WorkloadGenerator loads, Duration start, Duration stop) {

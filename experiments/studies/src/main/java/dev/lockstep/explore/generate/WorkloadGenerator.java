@@ -58,10 +58,17 @@ final class WorkloadGenerator {
     private final KeyedDraw draw;
     private final Scenario cluster;
     private final Environment environment;
+    private final boolean allowsLargeState;
     private final FaultTiming times;
     private final int cost;
 
     WorkloadGenerator(KeyedDraw draw, Scenario cluster, Environment environment, FaultTiming times) {
+        this(draw, cluster, environment, times, false);
+    }
+
+    WorkloadGenerator(
+            KeyedDraw draw, Scenario cluster, Environment environment, FaultTiming times, boolean allowsLargeState) {
+        this.allowsLargeState = allowsLargeState;
         this.draw = draw;
         this.cluster = cluster;
         this.environment = environment;
@@ -211,8 +218,8 @@ final class WorkloadGenerator {
 
     /** Returns a mix with this many keys per group, and values of about this size. */
     OperationMix operations(int keys, double readFraction, int bytes) {
-        // the liveness bounds do not allow for the time to transfer a large state
-        if (ClusterGenerator.isSafetyOnly(cluster) && draw.happens("large state", 0.2)) {
+
+        if (allowsLargeState && draw.happens("large state", 0.2)) {
             return draw.happens("many keys", 0.5)
                     ? mix(MANY_KEYS, readFraction, bytes)
                     : mix(1, readFraction, draw.oneOf("large values", LARGE_VALUE_BYTES));

@@ -19,7 +19,8 @@ class ClusterGeneratorTest {
                 new ClusterGenerator(Scenario.builder("raft").build(), Pins.NONE);
 
         List<Scenario> large = LongStream.range(0, 1_000)
-                .mapToObj(seed -> generator.any(new KeyedDraw(seed, "test", "cluster", 0)))
+                .mapToObj(seed ->
+                        generator.any(new KeyedDraw(seed, "test", "cluster", 0)).scenario())
                 .filter(scenario ->
                         scenario.deployment().cluster().initialRecords().count() > 1_000)
                 .toList();

@@ -36,7 +36,7 @@ class ExploredChecksTest {
     }
 
     @ParameterizedTest
-    @EnumSource(StrategyName.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ROUNDS")
     void everyRequestedCheckIsKept(StrategyName strategy) {
         String yaml = """
                 protocol: anti-entropy

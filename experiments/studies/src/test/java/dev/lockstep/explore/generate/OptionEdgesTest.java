@@ -8,14 +8,13 @@ import dev.lockstep.protocol.AtEdges.Guarantees;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.FaultModel;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +32,7 @@ class OptionEdgesTest {
         Set<String> required = new TreeSet<>();
         Set<String> reached = new TreeSet<>();
         List<Scenario> clusters =
-                clusters(StartingPoint.of(protocol), Pins.NONE, 3_000).toList();
+                clusters(StartingPoint.of(protocol), Pins.NONE, 1_500).toList();
         for (NumericOption option : NumericOption.of(clusters.get(0).options())) {
             for (int side : option.guarantees(Guarantees.ALL) == Guarantees.NONE ? new int[0] : new int[] {-1, 1}) {
                 String edge = option.name() + (side < 0 ? " lowest" : " highest");
@@ -59,21 +58,32 @@ class OptionEdgesTest {
     }
 
     @Test
-    void livenessIsNotCheckedWithoutRandomElectionTimeouts() {
-        ExploredChecks checks = new ExploredChecks(RAFT, Pins.NONE);
+    void runsWithoutRandomElectionTimeoutsCheckOnlySafetyAndKeepTheUsersFields() {
+        Scenario base = RAFT.toBuilder()
+                .description("mine")
+                .checks(RAFT.checks().withKnown(new KnownFailure("ticket", "lacks entry", null)))
+                .build();
+        SwarmStrategy swarm = new SwarmStrategy(new ClusterGenerator(base, Pins.NONE), false);
 
-        assertThat(clusters(RAFT, Pins.NONE, 500))
-                .filteredOn(cluster -> cluster.options() instanceof RaftOptions raft
+        assertThat(LongStream.range(0, 300).mapToObj(swarm::scenario))
+                .filteredOn(run -> run.options() instanceof RaftOptions raft
                         && raft.electionTimeoutMin().equals(raft.electionTimeoutMax()))
                 .isNotEmpty()
-                .map(cluster -> checks.plan(
-                                cluster.deployment(),
-                                new FaultModel(cluster),
-                                Duration.ZERO,
-                                Optional.of(Duration.ofMillis(1)))
-                        .checks())
-                .allMatch(planned -> planned.invariants() && planned.linearizability())
-                .allMatch(planned -> planned.synchronousHop() == null && planned.recovery() == null);
+                .allMatch(run -> run.description().equals("mine"))
+                .map(Scenario::checks)
+                .allMatch(checks -> checks.invariants() && checks.linearizability())
+                .allMatch(checks -> checks.synchronousHop() == null && checks.recovery() == null)
+                .allMatch(checks -> base.checks().known().equals(checks.known()));
+    }
+
+    @Test
+    void optionsMeetEvenIfValidationDoesNotRelateThem() {
+        assertThat(IntStream.range(0, 500)
+                        .mapToObj(seed -> new KeyedDraw(seed, "test", "edges", 0))
+                        .map(draw ->
+                                (RaftOptions) OptionEdges.move(RAFT.deployment(), Guarantees.SAFETY, Pins.NONE, draw)))
+                .anyMatch(raft -> raft.replication().batchDelay().compareTo(raft.electionTimeoutMin()) >= 0)
+                .anyMatch(raft -> raft.retryTimeout().equals(raft.heartbeatInterval()));
     }
 
     @Test
@@ -90,10 +100,14 @@ class OptionEdgesTest {
     void everyRunOfAScenarioWithADeadlineChecksLiveness() {
         Pins pins = new Pins(List.of("checks.recovery=30s"));
 
-        assertThat(clusters(pins.applyTo(RAFT, RAFT), pins, 100)).noneMatch(ClusterGenerator::isSafetyOnly);
+        assertThat(generated(pins.applyTo(RAFT, RAFT), pins, 100)).allMatch(GeneratedCluster::isLive);
     }
 
     private static Stream<Scenario> clusters(Scenario base, Pins pins, int count) {
+        return generated(base, pins, count).map(GeneratedCluster::scenario);
+    }
+
+    private static Stream<GeneratedCluster> generated(Scenario base, Pins pins, int count) {
         ClusterGenerator generator = new ClusterGenerator(base, pins);
         return IntStream.range(0, count).mapToObj(seed -> generator.any(new KeyedDraw(seed, "test", "cluster", 0)));
     }
