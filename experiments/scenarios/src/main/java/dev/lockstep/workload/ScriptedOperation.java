@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public record ScriptedOperation(
     private static final long MAX_BYTES = 1L << 30;
 
     /** Validates that exactly the fields applicable to {@code kind} are set. */
+    @Internal
     public ScriptedOperation {
         if (at.isNegative()) {
             throw new IllegalArgumentException("at=" + DurationText.format(at) + " must not be negative");
@@ -74,6 +76,11 @@ public record ScriptedOperation(
     /** Returns a read of {@code key}. */
     public static ScriptedOperation get(Duration at, int client, String key) {
         return new ScriptedOperation(at, client, OperationKind.GET, key, null, null, null);
+    }
+
+    /** Returns a copy of this read that connects to only one server. */
+    public ScriptedOperation fromServer(int id) {
+        return new ScriptedOperation(at, client, kind, key, value, expected, size, id);
     }
 
     /** Returns a write of {@code value} to {@code key}. */
