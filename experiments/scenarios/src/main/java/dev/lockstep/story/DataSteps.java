@@ -43,6 +43,8 @@ final class DataSteps {
         POWER_FAILURE,
         /** A truncation, overwrite or crash removed a server's last copy. */
         LAST_COPY,
+        /** The server that failed, or that answered a read, went on without the value. */
+        SKIPPED,
         /** The same removed a copy, but another one remains. */
         ONE_COPY,
         /** The last change that the failed server made before it was restarted. */
@@ -54,6 +56,8 @@ final class DataSteps {
         FILE,
         COPY,
         RECEIPT,
+        /** A further copy on a server that has the value, or a loss that it has made up for. */
+        ROUTINE,
         /** A step of a value other than the most suspect one. */
         OTHER_VALUE
     }
@@ -63,17 +67,29 @@ final class DataSteps {
     DataSteps(Recording recording, Violation violation, ByteTrace trace) {
         this.recording = recording;
         this.trace = trace;
-        suspects = SuspectValues.of(recording, trace);
-        endNanos = recording.violatedNanos(violation);
-        values().forEach(this::addValue);
-        suspects.reads().forEach(this::addRead);
         int failed = violation.facts().nodes().size() == 1
                 ? violation.facts().nodes().get(0)
                 : violation.node();
-        if (suspects.reads().isEmpty() && recording.cluster().isReplica(failed)) {
+        suspects = SuspectValues.of(recording, trace, failed);
+        endNanos = suspects.reads().stream()
+                .mapToLong(Read::timeNanos)
+                .reduce(recording.violatedNanos(violation), Math::max);
+        values().forEach(this::addValue);
+        suspects.reads().forEach(this::addRead);
+        List<SkippedValue> skipped = Stream.concat(
+                        Stream.of(failed), suspects.reads().stream().map(Read::server))
+                .filter(recording.cluster()::isReplica)
+                .distinct()
+                .flatMap(node -> SkippedValue.of(node, trace).stream())
+                .filter(gap -> gap.value().equals(values().isEmpty() ? null : values().get(0)))
+                .toList();
+        skipped.forEach(this::addSkip);
+        if (suspects.reads().isEmpty()
+                && recording.cluster().isReplica(failed)
+                && (skipped.isEmpty() || hasFailedAtStart(trace.disk(failed)))) {
             addFiles(failed);
         }
-        steps.removeIf(step -> step.sentence.timeNanos() > endNanos && step.rank != Rank.READ);
+        steps.removeIf(step -> step.sentence.timeNanos() > endNanos);
         byRank = steps.stream()
                 .sorted(Comparator.comparing(Step::rank).thenComparingLong(step -> step.sentence.event()))
                 .toList();
@@ -88,6 +104,13 @@ final class DataSteps {
         return Lists.transform(byRank, Step::sentence);
     }
 
+    /** Returns how many of the steps are more than routine. */
+    int essentialSteps() {
+        return (int) steps.stream()
+                .filter(step -> step.rank.compareTo(Rank.ROUTINE) < 0)
+                .count();
+    }
+
     /** Returns the steps so that those of one event are in causal order. */
     List<Sentence> inOrder() {
         return Lists.transform(steps, Step::sentence);
@@ -96,6 +119,11 @@ final class DataSteps {
     @Nullable
     Sentence decisive() {
         return byRank.isEmpty() || byRank.get(0).rank.compareTo(Rank.READ) > 0 ? null : byRank.get(0).sentence;
+    }
+
+    /** Returns the time at which the failure showed. A read may expose it long after it has occurred. */
+    long endNanos() {
+        return endNanos;
     }
 
     /** Returns the time from which log lines may concern the data. */
@@ -111,7 +139,12 @@ final class DataSteps {
     String headline() {
         Sentence decisive = decisive();
         if (decisive == null) {
-            return "No step of the data was found that explains this failure.";
+            String site = recording.scope().facts().site();
+            return (site.isEmpty()
+                            ? ""
+                            : "At " + seconds(endNanos) + ", the run fails: "
+                                    + ContentText.truncated(site, 2 * MAX_RESULT_LENGTH) + ". ")
+                    + "No step of the data was found that explains this failure.";
         }
         String step = "At " + decisive.seconds() + ", "
                 + decisive.text().lines().findFirst().orElseThrow() + ".";
@@ -185,25 +218,25 @@ final class DataSteps {
                 .filter(crash -> written.copies.stream()
                         .noneMatch(copy -> copy.node == crash.node() && copy.written.event.event() <= crash.event()))
                 .ifPresent(crash -> add(
-                        Rank.NEVER_STORED,
+                        copiesOn(crash.node(), written).anyMatch(this::isInTime) ? Rank.ROUTINE : Rank.NEVER_STORED,
                         crash,
                         "goes down; it has received " + written.name() + ", but none of its files is seen to hold it"));
     }
 
     private void addCopy(Written written, Copy copy) {
         Change removed = copy.removed;
-        boolean hasLostCopy =
-                written.copies.stream().anyMatch(other -> other.node == copy.node && other.removed != null);
+        boolean hasLostCopy = copiesOn(copy.node, written).anyMatch(other -> isLost(written, other));
+        boolean isFirst = copiesOn(copy.node, written).findFirst().orElseThrow().equals(copy);
         String storing = copy.written.cause == Cause.CRASH
                 ? copy.written.clause + ", after which " + copy.path + " holds " + written.name()
                 : "stores " + written.name() + " in " + copy.path + syncOf(copy.written)
-                        + (hasLostCopy ? stack(copy.written) : "");
-        add(hasLostCopy ? Rank.FILE : Rank.COPY, copy.written.event, copy.node, storing);
+                        + (hasLostCopy || isFirst ? stack(copy.written) : "");
+        add(hasLostCopy ? Rank.FILE : isFirst ? Rank.COPY : Rank.ROUTINE, copy.written.event, copy.node, storing);
         if (removed != null) {
             List<String> others = holders(written, copy.node, removed.event.event());
-            Rank rank = removed.cause == Cause.DELETION
-                    ? (others.isEmpty() ? Rank.FILE : Rank.RECEIPT)
-                    : others.isEmpty() ? Rank.LAST_COPY : Rank.ONE_COPY;
+            Rank rank = !isLost(written, copy)
+                    ? Rank.ROUTINE
+                    : removed.cause == Cause.DELETION ? Rank.FILE : others.isEmpty() ? Rank.LAST_COPY : Rank.ONE_COPY;
             String source = removed.cause != Cause.CRASH ? "" : " from " + copy.file.path + syncOf(copy.written);
             String rest = others.isEmpty()
                     ? "; none of its other files holds the value"
@@ -214,6 +247,71 @@ final class DataSteps {
                     copy.node,
                     removed.clause + ", which removes " + written.name() + source + rest + stack(removed));
         }
+    }
+
+    /** Returns whether a copy was removed, unless a newer file has replaced it or the server has stored the value again. */
+    private boolean isLost(Written written, Copy copy) {
+        Change removed = copy.removed;
+        if (removed == null) {
+            return false;
+        }
+        boolean isLast = holders(written, copy.node, removed.event.event()).isEmpty();
+        return (isLast || removed.cause != Cause.DELETION)
+                && written.copies.subList(written.copies.indexOf(copy) + 1, written.copies.size()).stream()
+                        .noneMatch(later -> later.node == copy.node
+                                && later.written.event.event() >= removed.event.event()
+                                && (isLast || later.path.equals(copy.path))
+                                && isInTime(later));
+    }
+
+    /** Returns whether a copy was stored before the failure showed. */
+    private boolean isInTime(Copy copy) {
+        return copy.written.event.timeNanos()
+                < suspects.reads().stream().mapToLong(Read::timeNanos).min().orElse(endNanos);
+    }
+
+    private void addSkip(SkippedValue skipped) {
+        Written value = skipped.value();
+        Copy next = skipped.next();
+        Dispatch event = next.written.event;
+        String sender = skipped.later().get(0).receipts.stream()
+                .map(Receipt::event)
+                .filter(receipt -> receipt.node() == next.node && receipt.event() <= event.event())
+                .reduce((earlier, later) -> later)
+                .map(receipt -> " from " + name(receipt.from()))
+                .orElse("");
+        boolean isUnsent = !value.receipts.isEmpty()
+                && value.receipts.stream().noneMatch(receipt -> receipt.event().node() == next.node);
+        List<String> keepers = trace.servers().stream()
+                .filter(node -> !holders(value, node, event.event()).isEmpty())
+                .map(this::name)
+                .toList();
+        String leader = leaderChanges()
+                .min(Comparator.comparingLong(change -> Math.abs(change.timeNanos() - event.timeNanos())))
+                .map(change ->
+                        "; " + name(change.node()) + " becomes " + change.role() + " at " + seconds(change.timeNanos()))
+                .orElse("");
+        add(
+                Rank.SKIPPED,
+                event,
+                next.node,
+                "skips " + value.name() + ", which is in the files of "
+                        + (keepers.isEmpty() ? "no server" : String.join(" and ", keepers))
+                        + ": it never " + (isUnsent ? "receives" : "stores") + " that value, but stores the later "
+                        + skipped.later().get(0).name() + sender
+                        + (skipped.later().size() > 1
+                                ? ", and " + (skipped.later().size() - 1) + " more"
+                                : "")
+                        + leader + stack(next.written));
+    }
+
+    private Stream<EventRecorder.RoleChange> leaderChanges() {
+        return recording.recorder().roleChanges().stream()
+                .filter(change -> change.node() >= 0 && recording.isInFailedGroup(change.node()));
+    }
+
+    private static Stream<Copy> copiesOn(int node, Written written) {
+        return written.copies.stream().filter(copy -> copy.node == node);
     }
 
     private void addRead(Read read) {
@@ -236,10 +334,8 @@ final class DataSteps {
                         + (written.receipts.isEmpty() ? "files" : "traffic or files");
             }
         }
-        text += recording.recorder().roleChanges().stream()
-                .filter(change -> change.event() <= read.event()
-                        && change.node() >= 0
-                        && recording.isInFailedGroup(change.node()))
+        text += leaderChanges()
+                .filter(change -> change.event() <= read.event())
                 .reduce((earlier, later) -> later)
                 .map(change ->
                         "; " + name(change.node()) + " became " + change.role() + " at " + seconds(change.timeNanos()))

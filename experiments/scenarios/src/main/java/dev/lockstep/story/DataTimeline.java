@@ -13,6 +13,7 @@ import dev.lockstep.state.ContentText;
 import dev.lockstep.story.WrittenValues.Written;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -96,9 +97,9 @@ final class DataTimeline {
         return summary;
     }
 
-    /** Takes sentences from the sources in turn, and ends with the violation. */
+    /** Gives up to half of the sentences to the data, takes the others from the sources in turn, and ends with the violation. */
     Story story(int limit) {
-        List<Sentence> chosen = new ArrayList<>();
+        Set<Sentence> chosen = new HashSet<>(data.byRank().subList(0, Math.min(data.essentialSteps(), limit / 2)));
         for (int rank = 0; rank < limit; rank++) {
             for (List<Sentence> source : List.of(data.byRank(), turns, Lists.transform(lines, this::sentence))) {
                 if (rank < source.size() && chosen.size() < limit - 1) {
@@ -153,7 +154,7 @@ final class DataTimeline {
                         change.node(),
                         formatter.name(change.node()) + " becomes " + change.role()));
         return Stream.concat(faults, leaders)
-                .filter(sentence -> sentence.timeNanos() <= recording.violatedNanos(violation))
+                .filter(sentence -> sentence.timeNanos() <= data.endNanos())
                 .sorted(Comparator.comparingLong(sentence -> distance(sentence.timeNanos())))
                 .toList();
     }
@@ -164,8 +165,7 @@ final class DataTimeline {
         Multiset<Long> perEvent = TreeMultiset.create();
         return recording.recorder().log().entries().stream()
                 .filter(entry -> recording.cluster().isReplica(entry.node()) && recording.isInFailedGroup(entry.node()))
-                .filter(entry -> entry.timeNanos() >= data.startNanos()
-                        && entry.timeNanos() <= recording.violatedNanos(violation))
+                .filter(entry -> entry.timeNanos() >= data.startNanos() && entry.timeNanos() <= data.endNanos())
                 .filter(entry -> (isUnusual(entry)
                                 && kinds.add(entry.node() + " " + line(entry).kind()))
                         || (entry.event() == decisiveEvent() && line(entry).level() != LogLine.Level.INFO))

@@ -101,6 +101,11 @@ final class ServerFiles implements FileListener {
             this.written = written;
         }
 
+        /** Returns whether nothing has removed the copy, except the deletion of its file, as when a snapshot replaces a log. */
+        boolean isKept() {
+            return removed == null || removed.cause == Cause.DELETION;
+        }
+
         boolean existsAfter(long event) {
             return written.event.event() <= event && (removed == null || removed.event.event() > event);
         }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -26,33 +27,66 @@ record SuspectValues(List<Written> values, List<Read> reads) {
     /** A value that was written this shortly before the end may just be on its way. */
     private static final long IN_FLIGHT_NANOS = 500_000_000;
 
-    static SuspectValues of(Recording recording, ByteTrace trace) {
+    /** Finds the suspects of a violation at one server, or at none if {@code failed} is no replica. */
+    static SuspectValues of(Recording recording, ByteTrace trace, int failed) {
         List<Read> reads = reads(recording, trace);
-        Stream<Written> values = reads.isEmpty() ? differing(recording, trace) : exposedBy(reads, recording, trace);
+        Stream<Written> skipped = recording.cluster().isReplica(failed)
+                ? SkippedValue.of(failed, trace).stream().map(SkippedValue::value)
+                : Stream.empty();
+        Stream<Written> values = reads.isEmpty()
+                ? Stream.concat(
+                        skipped, differing(recording, trace).filter(written -> mayExplain(written, failed, recording)))
+                : exposedBy(reads, recording, trace);
         return new SuspectValues(values.distinct().limit(MAX_VALUES).toList(), reads);
     }
 
+    /** A long run ends with some differences by chance. One explains an exception only if the server that threw it has lost the value. */
+    private static boolean mayExplain(Written written, int failed, Recording recording) {
+        return recording.scope().facts().site().isEmpty()
+                || written.copies.stream().anyMatch(copy -> copy.node == failed && !copy.isKept());
+    }
+
     private static List<Read> reads(Recording recording, ByteTrace trace) {
-        Conflict conflict = recording.conflict().orElse(null);
-        if (conflict != null) {
-            return conflict.operations().stream()
-                    .filter(conflict::isUnexplained)
-                    .map(logged -> {
-                        Outcome outcome = logged.outcome();
-                        return new Read(
-                                logged.last().event(),
-                                logged.last().timeNanos(),
-                                trace.responderOf(logged.id()),
-                                logged.operation().key(),
-                                outcome == null ? null : outcome.value());
-                    })
-                    .toList();
+        Optional<Read> exposing = recording.conflict().stream()
+                .flatMap(conflict -> conflict.operations().stream().filter(conflict::isUnexplained))
+                .filter(logged -> !(logged.operation() instanceof KeyValueOperation.Append))
+                .map(logged -> read(logged, trace))
+                .findFirst()
+                .or(() -> firstReadWithoutNamedAppend(recording, trace));
+        if (exposing.isPresent()) {
+            return List.of(exposing.get());
         }
         Map<Integer, Read> last = new TreeMap<>();
         trace.finalReads().stream()
                 .filter(read -> recording.scope().facts().keys().contains(read.key()))
                 .forEach(read -> last.put(read.server(), read));
         return List.copyOf(last.values());
+    }
+
+    /** If an append is missing between others, the violation names only appends, and not the read that shows it. */
+    private static Optional<Read> firstReadWithoutNamedAppend(Recording recording, ByteTrace trace) {
+        return trace.written().stream()
+                .filter(written -> written.operation instanceof KeyValueOperation.Append
+                        && recording.scope().facts().operations().contains(written.operationId()))
+                .limit(1)
+                .flatMap(append -> recording.recorder().operationsOn(append.operation.key()).stream()
+                        .filter(logged -> logged.operation().isReadOnly()
+                                && logged.response() != null
+                                && append.acknowledgement != null
+                                && logged.invokedNanos() > append.acknowledgement.timeNanos())
+                        .map(logged -> read(logged, trace))
+                        .filter(read -> !returns(read, append)))
+                .findFirst();
+    }
+
+    private static Read read(LoggedOperation logged, ByteTrace trace) {
+        Outcome outcome = logged.outcome();
+        return new Read(
+                logged.last().event(),
+                logged.last().timeNanos(),
+                trace.responderOf(logged.id()),
+                logged.operation().key(),
+                outcome == null ? null : outcome.value());
     }
 
     /** Returns the values on which the reads disagree, then those that they lack, then those that they return. */
@@ -120,7 +154,7 @@ record SuspectValues(List<Written> values, List<Read> reads) {
                 .filter(written -> written.invocation.timeNanos() < settledNanos && servers > 1)
                 .filter(written -> {
                     long holders = written.copies.stream()
-                            .filter(copy -> copy.removed == null)
+                            .filter(copy -> written.acknowledgement == null ? copy.isKept() : copy.removed == null)
                             .map(copy -> copy.node)
                             .distinct()
                             .count();
@@ -131,7 +165,6 @@ record SuspectValues(List<Written> values, List<Read> reads) {
                                     && written.invocation.timeNanos()
                                             >= overwritten.getOrDefault(written.operation.key(), 0L);
                 })
-                .sorted(Comparator.comparing(written -> written.copies.stream()
-                        .allMatch(copy -> copy.removed == null || copy.removed.cause == ServerFiles.Cause.DELETION)));
+                .sorted(Comparator.comparing(written -> written.copies.stream().allMatch(ServerFiles.Copy::isKept)));
     }
 }

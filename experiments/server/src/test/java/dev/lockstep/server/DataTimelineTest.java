@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +131,39 @@ final class DataTimelineTest {
         assertThat(record("refuses").summary().get(0))
                 .contains(
                         "writes to /value", "nothing later before its restart", "reads this file after its last start");
+    }
+
+    @Test
+    void aServerThatGoesOnWithoutACommittedValueHasSkippedIt() {
+        assertThat(headlineIfABackupDropsTheThird(4))
+                .contains(
+                        "node 2 skips \"value3\", which is in the files of node 0 and node 1",
+                        "stores the later \"value4\" from node 0",
+                        "node 0 becomes leader");
+    }
+
+    @Test
+    void aServerWithoutALaterValueMayOnlyLag() {
+        assertThat(headlineIfABackupDropsTheThird(3))
+                .contains("node 2 answers a read")
+                .doesNotContain("skips");
+    }
+
+    private static String headlineIfABackupDropsTheThird(int writes) {
+        String script = IntStream.rangeClosed(1, writes)
+                .mapToObj(i -> "{at: " + i + "00ms, client: 0, kind: APPEND, key: k, value: value" + i + "}, ")
+                .collect(Collectors.joining());
+        return record(
+                        "/toy.cfg, \"${id}\"",
+                        "nodes=3",
+                        "faults=[]",
+                        "options.mainClass=org.example.toyserver.ToyServer",
+                        "options.properties={bug: backup-drops, journal: 'true'}",
+                        "options.files={/toy.cfg: 'server=${each.host}'}",
+                        "options.log.leader=leading",
+                        "workload.script=[" + script + "{at: 1s, client: 0, kind: GET, key: k, server: 2}]")
+                .summary()
+                .get(0);
     }
 
     @Test
