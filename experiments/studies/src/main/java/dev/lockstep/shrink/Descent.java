@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ final class Descent {
 
     /** With at most this many steps, trying every block is cheap. */
     private static final int FEW_STEPS = 8;
+
+    /** A failure that needs no more rounds than this is found by cutting all earlier ones at once. */
+    private static final int LAST_ROUNDS = 6;
 
     /** The number of other seeds with which each removal is retried. */
     private static final int OTHER_SEEDS = 3;
@@ -153,12 +157,33 @@ final class Descent {
         }
         exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
         exhaust(ScenarioSimplifier.withinFaultModel(Descent::withDefaultChecks), runner);
+        cutRounds(runner);
         int before;
         do {
             before = Steps.count(scenario);
             exhaust(ScenarioSimplifier.withinFaultModel(Steps::withoutKinds), runner, horizonNanos());
             removeBackwards(runner);
         } while (Steps.count(scenario) < before && Steps.count(scenario) > FEW_STEPS);
+    }
+
+    /**
+     * Cuts whole rounds out of a long script: all but the last few, and then blocks of them. Removing only their faults would leave
+     * their time and their operations behind.
+     */
+    private void cutRounds(CandidateRunner runner) {
+        if (!(scenario.workload() instanceof Script) || operations() <= ScriptSimplifier.MAX_READABLE) {
+            return;
+        }
+        int rounds = TimeShift.rounds(scenario).size();
+        for (int kept = 2; kept <= LAST_ROUNDS && kept < rounds; kept++) {
+            if (remove(TimeShift.withoutRounds(0, rounds - kept, scenario), runner)) {
+                break;
+            }
+        }
+        removeBackwards(
+                TimeShift.rounds(scenario).size() - 1,
+                (from, to) -> TimeShift.withoutRounds(from, to, scenario),
+                runner);
     }
 
     /** Spends runs only on removing steps until few are left, for systems whose runs are too slow to try every pass. */
@@ -201,18 +226,22 @@ final class Descent {
         }
     }
 
+    private void removeBackwards(CandidateRunner runner) {
+        removeBackwards(Steps.count(scenario), (from, to) -> Stream.of(Steps.withoutRange(from, to, scenario)), runner);
+    }
+
     /**
-     * Removes blocks of steps, latest first, because that leaves the run before them unchanged. The block grows after a
+     * Removes blocks of steps or rounds, latest first, because that leaves the run before them unchanged. The block grows after a
      * success and halves after a failure, so its size adapts to the density of necessary steps.
      */
-    private void removeBackwards(CandidateRunner runner) {
-        int end = Steps.count(scenario);
+    private void removeBackwards(
+            int count, BiFunction<Integer, Integer, Stream<Scenario>> withoutRange, CandidateRunner runner) {
+        int end = count;
         int size = Math.max(1, end / 4);
         boolean wasRemoved = false;
         while (end > 0 && !runner.isOver()) {
             size = Math.min(size, end);
-            boolean isRemoved = acceptFirst(
-                    Stream.of(candidate(Steps.withoutRange(end - size, end, scenario))), runner, horizonNanos());
+            boolean isRemoved = remove(withoutRange.apply(end - size, end), runner);
             if (isRemoved || size == 1) {
                 end -= size;
             }
@@ -223,6 +252,10 @@ final class Descent {
             }
             wasRemoved = isRemoved;
         }
+    }
+
+    private boolean remove(Stream<Scenario> smaller, CandidateRunner runner) {
+        return acceptFirst(smaller.map(this::candidate), runner, horizonNanos());
     }
 
     /**

@@ -60,6 +60,9 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .filter(workload -> scenario.clients() > 0)
                 .map(workload -> scenario.toBuilder().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
+        passes.add(scenario -> ofScript(script -> ScriptSimplifier.simplerValues(
+                        script, scenario.deployment().capabilities().hasOpaqueMessages()))
+                .apply(scenario));
         ScriptSimplifier.edits().forEach(pass -> passes.add(ofScript(pass)));
         passes.add(TimeShift::earlier);
         passes.add(scenario -> built(shorter(scenario)));

@@ -49,10 +49,15 @@ final class ScriptSimplifier {
         return count <= MAX_READABLE || (count <= MAX_BLOCKS && count <= invoked / 2);
     }
 
+    /** Returns scripts with simpler values. Those of whole servers keep their text, by which explanations follow their bytes. */
+    static Stream<Script> simplerValues(Script script, boolean keepsText) {
+        Script renamed = keepsText ? script : withLetters(script);
+        return Stream.of(withoutSizes(renamed), renamed, withoutSizes(script));
+    }
+
     /** Returns passes that edit the operations of a short script. */
     static List<Function<Script, Stream<Script>>> edits() {
         return List.of(
-                script -> Stream.of(withoutSizes(withLetters(script)), withLetters(script), withoutSizes(script)),
                 script -> Stream.of(each(script, operation -> RecordCopy.with(operation, "key", FIRST_KEY))),
                 script -> oneByOne(script, ScriptSimplifier::asPut),
                 script -> Stream.of(each(script, operation -> RecordCopy.with(operation, "server", null))),

@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -9,14 +10,18 @@ import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Removes idle time from a scripted scenario: everything after a gap moves earlier by the same amount. */
+/** Removes idle time or whole rounds from a scripted scenario: everything after them moves earlier by the same amount. */
 final class TimeShift {
 
     private static final long SECOND_NANOS = 1_000_000_000L;
+
+    /** Faults that follow each other this closely belong to one round. */
+    private static final Duration BURST = Duration.ofMillis(1);
 
     private TimeShift() {}
 
@@ -75,6 +80,64 @@ final class TimeShift {
                         .overrides(new OverrideSimplifier(scenario).moved(time -> shifted(time, from, amount)))
                         .administration(actions))
                 .stream();
+    }
+
+    /** Returns the start times of the rounds. A round lasts from one fault, or burst of faults, to the next. */
+    static List<Duration> rounds(Scenario scenario) {
+        List<Duration> times =
+                scenario.faults().faults().stream().map(Fault::at).sorted().toList();
+        return IntStream.range(0, times.size())
+                .filter(i -> i == 0 || times.get(i).minus(times.get(i - 1)).compareTo(BURST) > 0)
+                .mapToObj(times::get)
+                .toList();
+    }
+
+    /**
+     * Returns the scenario without the rounds from index {@code first} up to {@code end}. What lies within them is dropped, faults that
+     * overlap them are shortened, and the rest moves earlier. Returns nothing unless faults and a script describe the whole run.
+     */
+    static Stream<Scenario> withoutRounds(int first, int end, Scenario scenario) {
+        List<Duration> rounds = rounds(scenario);
+        if (!(scenario.workload() instanceof Script script)
+                || Steps.count(scenario) != scenario.faults().size()
+                || end >= rounds.size()) {
+            return Stream.empty();
+        }
+        Duration from = rounds.get(first);
+        Duration to = rounds.get(end);
+        UnaryOperator<Duration> move =
+                time -> time.compareTo(from) < 0 ? time : Comparators.max(from, time.minus(to.minus(from)));
+        List<ScriptedOperation> operations = script.operations().stream()
+                .filter(operation ->
+                        operation.at().compareTo(from) < 0 || operation.at().compareTo(to) >= 0)
+                .map(operation -> RecordCopy.with(operation, "at", move.apply(operation.at())))
+                .toList();
+        List<Fault> faults = scenario.faults().faults().stream()
+                .filter(fault -> fault.at().compareTo(from) < 0
+                        || fault.at().compareTo(to) >= 0
+                        || fault.window() == null
+                        || fault.at().plus(fault.window()).compareTo(to) > 0)
+                .map(fault -> moved(fault, move))
+                .toList();
+        return Steps.built(scenario.toBuilder()
+                        .workload(new Script(operations))
+                        .faults(new FaultPlan(faults))
+                        .overrides(new OverrideSimplifier(scenario).moved(move))
+                        .duration(move.apply(scenario.duration())))
+                .stream();
+    }
+
+    private static Fault moved(Fault fault, UnaryOperator<Duration> move) {
+        Duration at = move.apply(fault.at());
+        Record moved = RecordEdit.with((Record) fault, "at", at).orElse((Record) fault);
+        Duration window = fault.window();
+        if (window == null) {
+            return (Fault) moved;
+        }
+        Duration shorter = move.apply(fault.at().plus(window)).minus(at);
+        return (Fault) RecordEdit.with(moved, "lasts", shorter)
+                .or(() -> RecordEdit.with(moved, "restartAfter", shorter))
+                .orElse(moved);
     }
 
     private static Duration shifted(Duration time, Duration from, Duration amount) {
