@@ -9,14 +9,17 @@ import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Hunter;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.RemoteRunner;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,9 +49,13 @@ final class RoundsTest {
     }
 
     private static Hunt explore(Scenario scenario, int runs) {
+        return explore(scenario, runs, null);
+    }
+
+    private static Hunt explore(Scenario scenario, int runs, RunPlace place) {
         Pins pins = new Pins(List.of("nodes=" + scenario.nodes(), "clients=2"));
         HuntPlan plan = new HuntPlan(scenario, pins, StrategyName.ROUNDS, Seeds.range(1, runs), null, 1, 0, 1);
-        return Hunter.of(plan, Trail.NONE, new HuntListener() {
+        return Hunter.of(plan, Trail.NONE, CorpusStore.NONE, place, new HuntListener() {
                     @Override
                     public void ran(Hunt soFar) {}
 
@@ -91,6 +98,32 @@ final class RoundsTest {
                 .containsAnyOf("linearizability", "final-reads");
         assertThat(hunt.findings().get(0).times()).isEqualTo(10);
         assertThat(hunt.checks().checks()).noneMatch(check -> check.name().startsWith("known"));
+    }
+
+    @Test
+    void anExecutorPlaysTheSameRounds() {
+        Scenario scenario = toy("throws-then-drops", "nodes=1", "faultModel.nodes=[0]");
+        Hunt local = explore(scenario, 10);
+        Hunt remote = explore(scenario, 10, new RunPlace() {
+            @Override
+            public int slots() {
+                return 2;
+            }
+
+            @Override
+            public String carryOut(String request) {
+                return RemoteRunner.execute(request);
+            }
+
+            @Override
+            public void stop() {}
+
+            @Override
+            public void close() {}
+        });
+
+        assertThat(List.of(remote.events(), remote.checks(), remote.coverage()))
+                .isEqualTo(List.of(local.events(), local.checks(), local.coverage()));
     }
 
     @Test
