@@ -66,7 +66,7 @@ public final class ShrinkSession {
             if (!json) {
                 printSummary(shrunk, capsule.seed(), seconds);
             }
-            ShrunkFiles files = ShrunkFiles.write(file, shrunk.capsule(), folder);
+            ShrunkFiles files = ShrunkFiles.write(file, shrunk.capsule().withRate(capsule.rate()), folder);
             if (json) {
                 session.printJson(toJson(shrunk, files, seconds));
             } else {

@@ -9,6 +9,7 @@ import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FailureRate;
 import dev.lockstep.story.Story;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -162,17 +163,24 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         }
         out.println("replay   " + replay.apply(one.file()));
         if (hunt.scope() == null) {
-            long runs = cleanRunsNeeded(one.times(), hunt.runs());
-            out.println(String.format(
-                            Locale.ROOT,
-                            "verify   it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it",
-                            one.times(),
-                            hunt.runs(),
-                            runs)
-                    + (sequel.explore == null ? "" : ": " + sequel.explore.apply(runs)));
+            out.println("verify   " + verification(new FailureRate(one.times(), hunt.runs()))
+                    + (sequel.explore == null
+                            ? ""
+                            : ": " + sequel.explore.apply(cleanRunsNeeded(one.times(), hunt.runs()))));
         }
         out.println(KnownFailure.advice(one.violation()));
         out.println();
+    }
+
+    /** Says how many explored runs make the fix of a failure credible. */
+    @Internal
+    public static String verification(FailureRate rate) {
+        return String.format(
+                Locale.ROOT,
+                "it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it",
+                rate.failed(),
+                rate.runs(),
+                cleanRunsNeeded(rate.failed(), rate.runs()));
     }
 
     /** Returns the number of runs that show a failure with {@link #CONFIDENCE}, if its rate is at the Clopper-Pearson lower bound. */

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     modified code; null, and omitted from the file, if there are none
  * @param classes hashes of the classes under test; null for a built-in protocol, and in older files
  * @param log internal: what was logged before the failure; null unless an exploration recorded it
+ * @param rate internal: how often the exploration met the failure; null if none sampled it
  */
 public record Capsule(
         String format,
@@ -53,7 +54,8 @@ public record Capsule(
         List<CheckpointText> checkpoints,
         @Nullable List<Anchor> anchors,
         @Internal @Nullable Map<String, String> classes,
-        @Internal @Nullable LogContext log)
+        @Internal @Nullable LogContext log,
+        @Internal @Nullable FailureRate rate)
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-capsule", 1);
@@ -94,6 +96,7 @@ public record Capsule(
                 fingerprint,
                 checkpoints,
                 anchors,
+                null,
                 null,
                 null);
     }
@@ -163,6 +166,7 @@ public record Capsule(
                 run.checkpoints(),
                 Anchoring.of(run),
                 ClassHashes.of(List.of(run.scenario())),
+                null,
                 null);
     }
 
@@ -181,12 +185,23 @@ public record Capsule(
                 checkpoints,
                 List.copyOf(anchors),
                 classes,
-                log);
+                log,
+                rate);
     }
 
     /** Returns a copy with this log context. */
     @Internal
     public Capsule withLog(@Nullable LogContext other) {
+        return with(other, rate);
+    }
+
+    /** Returns a copy with this rate. */
+    @Internal
+    public Capsule withRate(@Nullable FailureRate other) {
+        return with(log, other);
+    }
+
+    private Capsule with(@Nullable LogContext otherLog, @Nullable FailureRate otherRate) {
         return new Capsule(
                 format,
                 formatVersion,
@@ -200,7 +215,8 @@ public record Capsule(
                 checkpoints,
                 anchors,
                 classes,
-                other);
+                otherLog,
+                otherRate);
     }
 
     /**

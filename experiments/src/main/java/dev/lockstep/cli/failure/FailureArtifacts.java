@@ -23,6 +23,7 @@ import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.shrink.ShrunkFiles;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FailureRate;
 import dev.lockstep.story.Recording;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -98,20 +99,20 @@ final class FailureArtifacts {
 
     /** Shrinks a failure and replaces its capsule with the minimal counterexample. */
     private Prey shrunk(Finding finding, Hunt hunt) {
-        Capsule capsule = finding.capsule();
         Integer known = store.steps(finding);
-        if (known != null) {
-            return failures(finding, capsule, known);
-        }
-        Shrunk shrunk = shrink(Variants.distinguished(capsule, hunt));
-        store.write(finding, shrunk.capsule());
+        Shrunk shrunk = known == null
+                ? shrink(Variants.distinguished(finding.capsule(), hunt))
+                : new Shrunk(finding.capsule(), known, known, 0, false);
+        Capsule capsule =
+                shrunk.capsule().withRate(hunt.scope() == null ? new FailureRate(finding.times(), hunt.runs()) : null);
+        store.write(finding, capsule);
         if (shrunk.isCutShort()) {
             Path file = store.file(finding);
             continuations.put(file, CommandLines.shrink(file, List.of()));
         } else {
             store.shrunk(finding, shrunk.steps());
         }
-        return failures(finding, shrunk.capsule(), shrunk.steps());
+        return failures(finding, capsule, shrunk.steps());
     }
 
     private Shrunk shrink(Capsule capsule) {

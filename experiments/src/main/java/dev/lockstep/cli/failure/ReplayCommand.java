@@ -9,11 +9,13 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.report.HuntReport;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FailureRate;
 import dev.lockstep.store.Replay;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -109,7 +111,15 @@ public final class ReplayCommand extends Subcommand {
         replay.differences().stream()
                 .filter(difference -> !otherClasses.equals(Optional.of(difference)))
                 .forEach(difference -> out.println("  " + difference));
-        return lasting.outcome().isFailure() ? ExitCode.FAILED : ExitCode.HELD;
+        if (lasting.outcome().isFailure()) {
+            return ExitCode.FAILED;
+        }
+        FailureRate rate = capsule.rate();
+        if (rate != null) {
+            out.println("verify   one run proves little, because any change can shift its timing. Explore again: "
+                    + HuntReport.verification(rate));
+        }
+        return ExitCode.HELD;
     }
 
     private static String summary(LastingReplay lasting) {

@@ -74,6 +74,19 @@ class ExploreCommandTest {
     }
 
     @Test
+    void aReplayThatNoLongerFailsSaysHowToVerifyTheFix() throws IOException {
+        stale("1..1", "--json");
+        Path capsule = Path.of(LockstepMapper.json()
+                .readTree(text(out))
+                .at("/failures/0/capsule")
+                .asText());
+        Files.writeString(capsule, Files.readString(capsule).replace("LOCAL_STALE", "READ_INDEX"));
+        out.reset();
+        assertThat(run("replay", capsule.toString())).isZero();
+        assertThat(text(out)).contains("one run proves little", "in 1 of 1 runs, so a fix is credible after 59 runs");
+    }
+
+    @Test
     void aKnownFailureIsCountedAndDoesNotFailTheCommand() {
         assertThat(stale("1..1", "--set", "checks.known=[{name: STALE, check: linearizability, message: key}]"))
                 .isZero();
