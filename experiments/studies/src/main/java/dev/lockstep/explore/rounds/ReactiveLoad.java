@@ -36,7 +36,9 @@ final class ReactiveLoad {
     /** The keys that are written once, until the servers have been compared on them. */
     private final Queue<String> uncompared = new ArrayDeque<>();
 
-    private int writes;
+    /** Starts with two digits, because the bytes of a shorter value could not be followed in an explanation. */
+    private int writes = 10;
+
     private int confined = NO_CLIENT;
     private int leader = -1;
     private Duration nextWrite = Duration.ZERO;
