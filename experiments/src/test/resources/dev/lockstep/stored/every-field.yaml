@@ -191,7 +191,10 @@ server:
     client: {className: Client, settings: {port: 7000}}
     log: {leader: leading, forbidden: [corrupted], events: {elected: leading}}
   overrides: [{nodes: [0], from: 2s, options: {jars: [classes], arguments: [7001]}}]
-  workload: {closedLoop: {thinkTime: 300ms, operations: {keys: {count: 3}}}}
+  workload:
+    phases:
+      - closedLoop: {thinkTime: 300ms, stop: 4s, operations: {keys: {count: 3}}}
+      - script: [{at: 4500ms, client: 0, kind: GET, server: 0}]
   faults: [resetConnection: {node: 0, at: 2s, peers: [1]}, kill: {node: 0, at: 3s, restartAfter: 100ms},
     slowThreads: {node: 0, at: 1s, lasts: 1s, threads: "main|Thread.*"}]
 kinds:

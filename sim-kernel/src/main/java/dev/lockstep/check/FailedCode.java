@@ -1,6 +1,7 @@
 package dev.lockstep.check;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProcessExit;
@@ -230,8 +231,13 @@ public final class FailedCode {
                 .ruleAt(root.getClass().getName(), throwSite(root));
     }
 
+    /** Identifies an exception that a thread is about to log. */
+    public static LoggedException logged(String thread, Throwable thrown) {
+        return new LoggedException(thread, identify(thrown));
+    }
+
     /** Returns the class and throw site of an exception's root cause. */
-    static String identify(Throwable failure) {
+    private static String identify(Throwable failure) {
         Throwable root = rootCause(failure);
         return root.getClass().getName() + " " + throwSite(root);
     }

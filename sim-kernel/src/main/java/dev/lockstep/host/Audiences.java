@@ -1,7 +1,7 @@
 package dev.lockstep.host;
 
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;

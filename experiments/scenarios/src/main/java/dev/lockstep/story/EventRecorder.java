@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.NodeLifecycle;
@@ -8,6 +7,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Roles;

@@ -2,9 +2,9 @@ package dev.lockstep.server;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
@@ -265,7 +265,7 @@ final class ServerProtocolTest {
     void aLoggedExceptionIsTheSiteOfItsOwnLineOnly() {
         ForbiddenLogLines check = new ForbiddenLogLines(node -> List.of("failed"), new Cluster(1, 1));
         LogLine line = new LogLine(LogLine.Level.WARN, "store", "main", "disk failed");
-        check.observe(0, 0, LoggedException.of("main", new IllegalStateException()));
+        check.observe(0, 0, FailedCode.logged("main", new IllegalStateException()));
 
         InvariantViolation first = (InvariantViolation) catchThrowable(() -> check.observe(0, 0, line));
         InvariantViolation second = (InvariantViolation) catchThrowable(() -> check.observe(0, 0, line));

@@ -72,6 +72,11 @@ public final class Consequences {
         }
 
         @Override
+        public boolean isDeferrable() {
+            return check.isDeferrable();
+        }
+
+        @Override
         public void observe(long timeNanos, int node, ProtocolEvent event) {
             try {
                 if (!isBroken) {

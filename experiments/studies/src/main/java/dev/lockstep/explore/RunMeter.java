@@ -17,6 +17,7 @@ import dev.lockstep.shrink.LogKinds;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the cost and the coverage of one execution of a run. */
@@ -78,7 +79,8 @@ final class RunMeter {
 
     /** Returns the observers that the run needs, followed by another if there is one. */
     List<Observer> observers(@Nullable Observer other) {
-        return other == null ? List.of(states, steps, log) : List.of(states, steps, log, other);
+        return Stream.concat(Stream.of(states, steps.logObserver(), log), Stream.ofNullable(other))
+                .toList();
     }
 
     /** Starts measuring a run that has the {@link #observers} and has not begun. */

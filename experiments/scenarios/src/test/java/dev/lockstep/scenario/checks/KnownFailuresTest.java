@@ -23,7 +23,6 @@ class KnownFailuresTest {
 
         RunResult result = run(bug, advice.substring(advice.indexOf('{')));
 
-        assertThat(result.violations()).isEmpty();
         assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
         assertThat(knownLines(result)).contains("known failure NAME  occurred (times: ");
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.server.child;
 
-import dev.lockstep.check.LoggedException;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.jdk.Logging;
 import java.util.Arrays;
@@ -31,7 +31,7 @@ final class ChildLog extends Handler implements Logging.Sink {
     @Override
     public void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
         if (thrown != null) {
-            parent.emit(LoggedException.of(Thread.currentThread().getName(), thrown));
+            parent.emit(FailedCode.logged(Thread.currentThread().getName(), thrown));
         }
         parent.emit(new LogLine(level, logger, Thread.currentThread().getName(), Logging.text(level, message, thrown)));
     }

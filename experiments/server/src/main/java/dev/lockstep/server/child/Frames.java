@@ -1,10 +1,10 @@
 package dev.lockstep.server.child;
 
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.hosting.AssertionEvent.AssertionFailed;
 import dev.lockstep.hosting.AssertionEvent.AssertionHeld;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ExternalSystem;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.guest;
 
-import dev.lockstep.check.LoggedException;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.GuestServices;
 import java.lang.reflect.InvocationHandler;
@@ -64,7 +64,7 @@ final class Log4jAppender implements InvocationHandler {
             Object information = call(event, "getThrowableInformation");
             Throwable thrown = information == null ? null : (Throwable) call(information, "getThrowable");
             if (thrown != null) {
-                services.emit(LoggedException.of(Thread.currentThread().getName(), thrown));
+                services.emit(FailedCode.logged(Thread.currentThread().getName(), thrown));
             }
             services.emit(new LogLine(
                     level >= ERROR ? LogLine.Level.ERROR : level >= WARN ? LogLine.Level.WARN : LogLine.Level.INFO,

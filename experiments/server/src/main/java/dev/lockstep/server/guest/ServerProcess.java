@@ -1,6 +1,6 @@
 package dev.lockstep.server.guest;
 
-import dev.lockstep.check.LoggedException;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
@@ -121,7 +121,7 @@ public final class ServerProcess implements ThreadedGuest {
             System.exit(0);
         } catch (Throwable e) {
             Throwable thrown = e instanceof InvocationTargetException ? Objects.requireNonNull(e.getCause()) : e;
-            services.emit(LoggedException.of("main", thrown));
+            services.emit(FailedCode.logged("main", thrown));
             services.emit(new LogLine(LogLine.Level.ERROR, "stderr", "main", describe(thrown)));
             System.exit(1);
         }

@@ -1,7 +1,7 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.check.LoggedException;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;

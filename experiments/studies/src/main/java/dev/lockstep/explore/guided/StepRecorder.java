@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * context. A context consists of the type of a step, the type of the replica's previous step, and the replica's
  * situation. Contexts measure coverage without instrumentation, and rare ones mark the protocol's transient states.
  */
-public final class StepRecorder implements Observer, TriggerListener {
+public final class StepRecorder implements TriggerListener {
 
     // the bits of a situation
     private static final int UNSYNCED = 1;
@@ -160,14 +160,23 @@ public final class StepRecorder implements Observer, TriggerListener {
         replica.previous = counter;
     }
 
-    @Override
-    public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(LogLine.class);
+    /** Returns the observer that adds log lines, which are not trigger points. */
+    public Observer logObserver() {
+        return new Observer() {
+            @Override
+            public List<Class<? extends ProtocolEvent>> interests() {
+                return List.of(LogLine.class);
+            }
+
+            @Override
+            public void observe(long timeNanos, int node, ProtocolEvent event) {
+                logged((LogLine) event, node, timeNanos);
+            }
+        };
     }
 
-    @Override
-    public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (logSamples != null && event instanceof LogLine line && isRecorded(node, timeNanos)) {
+    private void logged(LogLine line, int node, long timeNanos) {
+        if (logSamples != null && isRecorded(node, timeNanos)) {
             int situation = replicas[node].situationBefore(TriggerPoint.EMIT, line, NO_PEER, timeNanos);
             logSamples
                     .computeIfAbsent(Mix.mix(ContentHash.hash(line.kind()), situation), this::newSample)

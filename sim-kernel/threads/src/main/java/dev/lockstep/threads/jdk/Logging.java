@@ -1,6 +1,6 @@
 package dev.lockstep.threads.jdk;
 
-import dev.lockstep.check.LoggedException;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.scheduler.CallSites;
@@ -82,7 +82,7 @@ public final class Logging {
         String line = text(level, message, thrown);
         String thread = GuestThread.currentThread().getName();
         if (thrown != null) {
-            Incarnation.current().emit(LoggedException.of(thread, thrown));
+            Incarnation.current().emit(FailedCode.logged(thread, thrown));
         }
         Incarnation.current().emit(new LogLine(level, logger, thread, line));
         if (thrown != null) {

@@ -1,6 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
-import dev.lockstep.check.LoggedException;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.substitution.Replaces;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
                 && ShutdownHooks.of(thread.incarnation).hasBegun()) {
             // hooks close what other threads still use, and the process is about to end anyway
             String text = "Exception in thread \"" + thread.getName() + "\" " + thrown;
-            thread.incarnation.emit(LoggedException.of(thread.getName(), thrown));
+            thread.incarnation.emit(FailedCode.logged(thread.getName(), thrown));
             thread.incarnation.emit(new LogLine(LogLine.Level.ERROR, "stderr", thread.getName(), text));
         } else {
             throw thread.incarnation.fail(thrown);
