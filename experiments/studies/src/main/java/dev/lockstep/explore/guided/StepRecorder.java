@@ -170,7 +170,9 @@ public final class StepRecorder implements TriggerListener {
 
             @Override
             public void observe(long timeNanos, int node, ProtocolEvent event) {
-                logged((LogLine) event, node, timeNanos);
+                if (event instanceof LogLine line) {
+                    logged(line, node, timeNanos);
+                }
             }
         };
     }

@@ -91,7 +91,7 @@ final class SiteTracker implements Observer, TriggerListener {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         Position position = positions.get(node);
-        if (position != null) {
+        if (position != null && event instanceof LogLine) {
             position.moveTo(event);
         }
     }
