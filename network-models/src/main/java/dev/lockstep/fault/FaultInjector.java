@@ -176,13 +176,20 @@ public final class FaultInjector {
         return at -> begin(index);
     }
 
-    /** Ends an active fault now, as if its window had elapsed. */
+    /**
+     * Ends an active fault now, as if its window had elapsed.
+     *
+     * @param ended the same fault with that window, as the results will show it
+     */
     @Internal
-    public void end(Fault fault) {
+    public void end(Fault fault, Fault ended) {
         open.all().stream()
                 .filter(active -> entries.get(active.index()).planned.equals(fault))
                 .findFirst()
-                .ifPresent(this::close);
+                .ifPresent(window -> {
+                    entries.get(window.index()).resolved = ended;
+                    close(window);
+                });
     }
 
     private void expect(FaultPlan plan) {

@@ -77,7 +77,10 @@ public record KnownFailure(
             message += ".*" + escaped(method.group(1));
         }
         return "known    to only count it, add to checks.known: {name: NAME, check: " + violation.invariant()
-                + ", message: '" + message.replace("'", "''") + "'}";
+                + ", message: '" + message.replace("'", "''") + "'}"
+                + (hasException
+                        ? ""
+                        : "\n         This names a symptom, so it would also hide other bugs that have it.");
     }
 
     private static String escaped(String text) {

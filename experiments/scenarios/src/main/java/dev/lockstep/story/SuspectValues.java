@@ -89,7 +89,7 @@ record SuspectValues(List<Written> values, List<Read> reads) {
                 outcome == null ? null : outcome.value());
     }
 
-    /** Returns the values on which the reads disagree, then those that they lack, then those that they return. */
+    /** Returns the values on which the reads disagree, a lost one that the violation names first, then those that they lack, then those that they return. */
     private static Stream<Written> exposedBy(List<Read> reads, Recording recording, ByteTrace trace) {
         List<Written> latestFirst = Lists.reverse(trace.written().stream()
                 .filter(written -> written.operation.key().equals(reads.get(0).key()))
@@ -109,7 +109,9 @@ record SuspectValues(List<Written> values, List<Read> reads) {
         List<Long> named = conflicting.isEmpty() ? recording.scope().facts().operations() : conflicting;
         List<Written> ordered = new ArrayList<>(lacked.stream()
                 .filter(returned::contains)
-                .sorted(Comparator.comparing(written -> written.acknowledgement != null))
+                .sorted(Comparator.comparing((Written written) ->
+                                written.acknowledgement == null || !named.contains(written.operationId()))
+                        .thenComparing(written -> written.acknowledgement != null))
                 .toList());
         lacked.stream()
                 .filter(written -> named.contains(written.operationId()))

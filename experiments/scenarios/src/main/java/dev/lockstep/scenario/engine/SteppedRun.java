@@ -188,11 +188,11 @@ public final class SteppedRun {
         }
     }
 
-    /** Ends a fault that {@link #inject} has begun, unless it has ended. */
-    public void end(Fault fault) {
+    /** Ends a fault that {@link #inject} has begun without a window. The results show {@code ended} instead. */
+    public void end(Fault fault, Fault ended) {
         perform(
                 "end of " + fault.text(run.scenario().cluster()),
-                host -> components.injector().end(fault));
+                host -> components.injector().end(fault, ended));
     }
 
     /** Begins the final phase of an external system now, as it begins in a scenario that describes the run so far. */

@@ -21,7 +21,7 @@ class KnownFailuresTest {
     void theSuggestedEntryCountsAFailureAndLeavesTheRunUndecided(String bug) {
         String advice = KnownFailure.advice(run(bug, "").violations().get(0));
 
-        RunResult result = run(bug, advice.substring(advice.indexOf('{')));
+        RunResult result = run(bug, advice.substring(advice.indexOf('{'), advice.lastIndexOf('}') + 1));
 
         assertThat(CheckStatus.of(result.checks())).isEqualTo(CheckStatus.UNDECIDED);
         assertThat(knownLines(result)).contains("known failure NAME  occurred (times: ");

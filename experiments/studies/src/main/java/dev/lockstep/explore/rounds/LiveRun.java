@@ -94,8 +94,9 @@ final class LiveRun {
     /** Ends a fault that {@link #begin} has returned. */
     void end(Fault fault) {
         run.advanceToFreeInstant();
-        faults.set(faults.indexOf(fault), endingAt(now(), fault));
-        run.end(fault);
+        Fault ended = endingAt(now(), fault);
+        faults.set(faults.indexOf(fault), ended);
+        run.end(fault, ended);
     }
 
     /** Ends the faults that are still active. */

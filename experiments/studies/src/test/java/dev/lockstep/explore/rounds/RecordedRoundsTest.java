@@ -20,6 +20,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,9 @@ final class RecordedRoundsTest {
             List<String> live = new ArrayList<>();
             Rounds rounds =
                     new Rounds(planned.scenario(), seed, planned.rounds(), List.of(responses(live)), () -> false);
-            assertThat(rounds.play().status()).isEqualTo(CheckStatus.PASSED);
+            EndedRun ended = rounds.play();
+            assertThat(ended.status()).isEqualTo(CheckStatus.PASSED);
+            assertThat(ended.checks()).noneMatch(check -> check.reason().contains("outside the fault model"));
 
             List<String> repeated = new ArrayList<>();
             Runner.prepare(Scenario.fromYaml(rounds.recorded().toYaml()), seed, List.of(responses(repeated)))
