@@ -11,6 +11,7 @@ import java.io.FileOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.time.Month;
 import java.util.HashMap;
 import java.util.Hashtable;
@@ -57,6 +58,25 @@ class SubstitutesHiddenTest {
         assertThat(Stage.run(1, program).said).isEqualTo(first);
         assertThat(other.get(0)).isNotEqualTo(first.get(0));
         assertThat(other.get(1)).isNotEqualTo(first.get(1));
+    }
+
+    static final class SerializesAnException extends Script {
+        @Override
+        void run() throws Exception {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            new ObjectOutputStream(bytes).writeObject(new IllegalStateException(new Error()));
+            say(bytes.toString(StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    /** Otherwise the size of a message with an exception would depend on the command that runs the simulation. */
+    @Test
+    void aSerializedExceptionHasOnlyTheFramesOfTheGuest() {
+        assertThat(Stage.run(1, GuestProgram.of(SerializesAnException.class))
+                        .said
+                        .toString())
+                .contains("SerializesAnException")
+                .doesNotContain("dev.lockstep.threads.scheduler", "org.junit");
     }
 
     static final class ReadsPrivateFields extends Script {

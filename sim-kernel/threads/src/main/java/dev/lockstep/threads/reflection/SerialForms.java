@@ -4,6 +4,7 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.GuestStackTraces;
 import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
@@ -193,6 +194,10 @@ public final class SerialForms {
 
         @Override
         protected @Nullable Object replaceObject(@Nullable Object value) throws IOException {
+            if (value instanceof StackTraceElement[] stack) {
+                // on a continuation, an exception also has the frames of whatever called the simulation
+                return GuestStackTraces.visible(stack);
+            }
             if (value instanceof SerializedLambda lambda) {
                 return SerialLambdas.asCompiled(lambda);
             }

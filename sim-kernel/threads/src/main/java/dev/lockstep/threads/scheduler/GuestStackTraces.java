@@ -69,7 +69,8 @@ public final class GuestStackTraces {
         }
     }
 
-    static StackTraceElement[] visible(StackTraceElement[] stack) {
+    /** Returns the frames that a guest sees of a stack. */
+    public static StackTraceElement[] visible(StackTraceElement[] stack) {
         List<StackTraceElement> frames = new ArrayList<>();
         boolean isInThreadRun = false;
         for (StackTraceElement frame : stack) {
