@@ -232,6 +232,7 @@ public final class FailedCode {
     }
 
     /** Identifies an exception that a thread is about to log. */
+    @Internal
     public static LoggedException logged(String thread, Throwable thrown) {
         return new LoggedException(thread, identify(thrown));
     }
