@@ -126,6 +126,17 @@ class BranchCoverageTest {
     }
 
     @Test
+    void aFailedRunWithRoundsKeepsTheBranchCoverage() {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft}");
+        Pins pins = new Pins(List.of("eventLimit=3000"));
+
+        Hunt hunt = run(new HuntPlan(scenario, pins, StrategyName.ROUNDS, Seeds.range(1, 1), null, 1, 0, 1));
+
+        assertThat(hunt.findings()).hasSize(1);
+        assertThat(hunt.coverage().notes()).isEmpty();
+    }
+
+    @Test
     void aBugThatAStaticFieldEnablesIsStillFound() {
         CountedProtocol.failsByField = true;
 
@@ -166,8 +177,11 @@ class BranchCoverageTest {
     private static Hunt explore(String options, List<String> cover) {
         Scenario scenario = Scenario.fromYaml("{protocol: counted, nodes: 2, clients: 0, duration: 1s, options: "
                 + options + ", faults: [{pause: {node: 0, at: 100ms, lasts: 100ms}}]}");
-        HuntPlan plan = new HuntPlan(
-                scenario, new Pins(List.of()), StrategyName.RANDOM, Seeds.range(1, 3), null, 1, 0, 2, cover);
+        return run(new HuntPlan(
+                scenario, new Pins(List.of()), StrategyName.RANDOM, Seeds.range(1, 3), null, 1, 0, 2, cover));
+    }
+
+    private static Hunt run(HuntPlan plan) {
         HuntListener silent = new HuntListener() {
             @Override
             public void ran(Hunt soFar) {}

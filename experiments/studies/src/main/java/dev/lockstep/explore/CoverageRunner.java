@@ -232,12 +232,13 @@ final class CoverageRunner {
             return played;
         }
         Scenario recorded = violation == null ? rounds.prolonged() : rounds.recorded();
+        // validation would look up the protocol among the instrumented classes
         PlannedRun repeat = new PlannedRun(
                 planned.scenario().toBuilder()
                         .faults(recorded.faults())
                         .workload(recorded.workload())
                         .duration(recorded.duration())
-                        .build(),
+                        .unvalidated(),
                 planned.seed());
         Finished repeated = execute(meter.repeating(repeat), null);
         return violation != null && repeated.tried().failure() == null ? repeated.withLost(violation) : repeated;
