@@ -105,6 +105,7 @@ final class Architecture {
         arrow("hosting", "node", "random");
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
         arrow("threads", "application", "machine", "hosting", "protocol", "check", "host", "node", "random");
+        arrow("bft", "replication", "byzantine", "protocol", "check", "host", "node", "random");
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");
@@ -114,7 +115,7 @@ final class Architecture {
         arrow("statemachine", "protocol", "node", "random");
         arrow("flow", "protocol", "node");
         arrow("raft", "flow", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
-        arrow("pbft", "flow", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
+        arrow("pbft", "bft", "flow", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
         arrow("gossip", "flow", "byzantine", "protocol", "check", "host", "node", "random");
     }
 

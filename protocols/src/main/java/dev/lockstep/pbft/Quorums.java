@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.bft.QuorumSizes;
+
 /**
  * The quorum sizes of a cluster. Any cluster of at least 4 replicas is supported; {@code n = 3f + 1} is optimal.
  *
@@ -13,7 +15,7 @@ package dev.lockstep.pbft;
 public record Quorums(int replicas, int faulty) {
 
     /** The smallest cluster that tolerates one faulty replica. */
-    public static final int FEWEST_REPLICAS = 4;
+    public static final int FEWEST_REPLICAS = QuorumSizes.FEWEST_REPLICAS;
 
     /**
      * Validates the sizes.
@@ -25,24 +27,20 @@ public record Quorums(int replicas, int faulty) {
             throw new IllegalArgumentException("replicas=" + replicas + " must be at least " + FEWEST_REPLICAS
                     + " to tolerate one faulty replica");
         }
-        if (faulty < 1 || faulty > maxFaulty(replicas)) {
-            throw new IllegalArgumentException("f=" + faulty + " must be between 1 and " + maxFaulty(replicas)
-                    + " with n=" + replicas + ": n must be at least 3 f + 1");
+        if (faulty < 1 || faulty > QuorumSizes.maxFaulty(replicas)) {
+            throw new IllegalArgumentException("f=" + faulty + " must be between 1 and "
+                    + QuorumSizes.maxFaulty(replicas) + " with n=" + replicas + ": n must be at least 3 f + 1");
         }
     }
 
     /** Returns the quorum sizes for the largest f that the given number of replicas allows. */
     public static Quorums of(int replicas) {
-        return new Quorums(replicas, Math.max(1, maxFaulty(replicas)));
-    }
-
-    private static int maxFaulty(int replicas) {
-        return (replicas - 1) / 3;
+        return new Quorums(replicas, Math.max(1, QuorumSizes.maxFaulty(replicas)));
     }
 
     /** Returns the size of a quorum certificate: {@code ceil((n + f + 1) / 2)}. */
     public int quorum() {
-        return (replicas + faulty() + 2) / 2;
+        return QuorumSizes.quorum(replicas, faulty);
     }
 
     /** Returns the size of a weak certificate, {@code f + 1}, which includes at least one correct replica. */

@@ -22,6 +22,7 @@ final class ByzantineNode implements NodeWrapper {
     private final Node correct;
     private final Cluster cluster;
     private final Compromises compromises;
+    private final Alterations alterations;
     private final InterceptingContext interceptor = new InterceptingContext();
     private List<Misbehaviour> activeFaults = List.of();
     private List<Stage> stages = List.of();
@@ -30,6 +31,7 @@ final class ByzantineNode implements NodeWrapper {
         this.correct = correct;
         this.cluster = cluster;
         this.compromises = compromises;
+        this.alterations = new Alterations(compromises);
     }
 
     @Override
@@ -50,9 +52,11 @@ final class ByzantineNode implements NodeWrapper {
             for (Stage stage : stages) {
                 if (!stage.deviation.onReceive(stage, from, message)) {
                     stage.markDeviated();
+                    alterations.report(context.id());
                     return;
                 }
             }
+            alterations.report(context.id());
         }
         correct.receive(wrapped, from, message);
     }
@@ -91,6 +95,7 @@ final class ByzantineNode implements NodeWrapper {
     private void pass(int position, int to, Message message) {
         if (position == stages.size()) {
             interceptor.host().send(to, message);
+            alterations.sent(to, message);
             return;
         }
         Stage stage = stages.get(position);
@@ -125,6 +130,7 @@ final class ByzantineNode implements NodeWrapper {
                 host().send(to, message);
             } else {
                 pass(0, to, message);
+                alterations.report(id(), to, message);
             }
         }
 
@@ -168,6 +174,7 @@ final class ByzantineNode implements NodeWrapper {
         }
 
         void markDeviated() {
+            alterations.madeBy(misbehaviour.behaviour());
             if (!hasDeviated) {
                 hasDeviated = true;
                 compromises.markDeviated(self(), misbehaviour);
@@ -186,7 +193,7 @@ final class ByzantineNode implements NodeWrapper {
 
         @Override
         public void send(int to, Message message) {
-            if (!hasDeviated && !(to == expectedReceiver && message.equals(expected))) {
+            if ((!hasDeviated || alterations.isRecording()) && !(to == expectedReceiver && message.equals(expected))) {
                 markDeviated();
             }
             expected = null;

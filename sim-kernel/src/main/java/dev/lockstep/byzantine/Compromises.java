@@ -15,6 +15,7 @@ public final class Compromises {
 
     private final Cluster cluster;
     private final State[] states;
+    private @Nullable DeviationListener listener;
 
     /** Creates a tracker in which all nodes are correct. */
     public Compromises(Cluster cluster) {
@@ -34,6 +35,17 @@ public final class Compromises {
         List<Misbehaviour> fewer = new ArrayList<>(of(node));
         fewer.remove(misbehaviour);
         states[node].active = List.copyOf(fewer);
+    }
+
+    /** Sets the listener. Call this before the run begins. */
+    @Internal
+    public void listen(DeviationListener added) {
+        listener = added;
+    }
+
+    @Nullable
+    DeviationListener listener() {
+        return listener;
     }
 
     /** Wraps a factory so that its nodes can be made Byzantine. */

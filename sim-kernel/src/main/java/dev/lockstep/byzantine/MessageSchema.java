@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -81,15 +82,37 @@ public final class MessageSchema {
      * @throws IllegalArgumentException if an earlier declaration covers the type
      */
     public MessageSchema fixed(Class<?> type) {
-        return with(new Fixed(type));
+        return with(new Fixed(type, null));
     }
 
-    /** Returns the declaration that applies to a value, or null. */
+    /**
+     * Declares the type of your signatures. A Byzantine node never changes one, and can send that of another node only
+     * if it has seen it.
+     *
+     * @throws IllegalArgumentException if an earlier declaration covers the type
+     */
+    public <T> MessageSchema signature(Class<T> type, ToIntFunction<? super T> signer) {
+        return with(new Fixed(type, value -> signer.applyAsInt(type.cast(value))));
+    }
+
+    /** Declares records that are only copied whole, like undeclared ones, although a later declaration covers them. */
+    @Internal
+    public MessageSchema opaque(Class<?> type) {
+        return with(new Opaque(type));
+    }
+
+    /** Declares all remaining records {@linkplain #unsigned unsigned}. */
+    @Internal
+    public MessageSchema unsignedOtherwise() {
+        return with(new Unsigned(Record.class));
+    }
+
+    /** Returns the declaration that applies to a value, or null if the value can only be copied whole. */
     @Nullable
     Declaration of(Object value) {
         for (Declaration declaration : declarations) {
             if (declaration.type().isInstance(value)) {
-                return declaration;
+                return declaration instanceof Opaque ? null : declaration;
             }
         }
         return null;
@@ -139,5 +162,8 @@ public final class MessageSchema {
     record Converted(Class<?> type, Function<Object, Record> toParts, Function<Object, Object> fromParts)
             implements Declaration {}
 
-    record Fixed(Class<?> type) implements Declaration {}
+    /** A type whose values never change. {@code signer} is null unless they are signatures. */
+    record Fixed(Class<?> type, @Nullable ToIntFunction<Object> signer) implements Declaration {}
+
+    private record Opaque(Class<?> type) implements Declaration {}
 }

@@ -6,6 +6,8 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,17 @@ final class RecordType {
 
     static RecordType of(Record value) {
         return TYPES.get(value.getClass());
+    }
+
+    static RecordType of(Class<?> recordClass) {
+        return TYPES.get(recordClass);
+    }
+
+    /** Returns the indexes of the fields that match. */
+    int[] positionsOf(Predicate<Field> matches) {
+        return IntStream.range(0, fields.size())
+                .filter(i -> matches.test(fields.get(i)))
+                .toArray();
     }
 
     List<Field> fields() {

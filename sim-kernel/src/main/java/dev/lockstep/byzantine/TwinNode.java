@@ -1,6 +1,7 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -57,15 +58,15 @@ final class TwinNode implements NodeWrapper {
         Node twin = second;
         if (message instanceof ToSecond own) {
             if (twin != null) {
-                twin.receive(secondContext, from, own.message);
+                twin.receive(secondContext.entered(), from, own.message);
             }
         } else if (twin != null && message instanceof Reconfigure) {
-            first.receive(firstContext, from, message);
-            twin.receive(secondContext, from, message);
+            first.receive(firstContext.entered(), from, message);
+            twin.receive(secondContext.entered(), from, message);
         } else if (twin != null && from != context.id() && isForSecond(from)) {
-            twin.receive(secondContext, from, message);
+            twin.receive(secondContext.entered(), from, message);
         } else {
-            first.receive(firstContext, from, message);
+            first.receive(firstContext.entered(), from, message);
         }
     }
 
@@ -73,11 +74,11 @@ final class TwinNode implements NodeWrapper {
     public void timeout(NodeContext context, Timer timer) {
         enter(context);
         if (timers.takeIfDue(context, FIRST, timer)) {
-            first.timeout(firstContext, timer);
+            first.timeout(firstContext.entered(), timer);
         }
         Node twin = second;
         if (twin != null && timers.takeIfDue(context, SECOND, timer)) {
-            twin.timeout(secondContext, timer);
+            twin.timeout(secondContext.entered(), timer);
         }
         timers.arm(context, timer);
     }
@@ -133,16 +134,31 @@ final class TwinNode implements NodeWrapper {
         private final TwinStorage storage =
                 new TwinStorage(completion -> send(id(), completion), () -> host().storage());
 
+        /** Returns this context, for a callback of its copy. */
+        NodeContext entered() {
+            DeviationListener listener = compromises.listener();
+            if (listener != null && fault != null) {
+                listener.handledByTwin(id(), copy);
+            }
+            return this;
+        }
+
         CopyContext(int copy) {
             this.copy = copy;
         }
 
         @Override
         public void send(int to, Message message) {
+            Message sent = message;
             if (to == id() || isTwinned(to)) {
-                host().send(to, copy == FIRST ? message : new ToSecond(message));
-            } else if (fault == null || isForSecond(to) == (copy == SECOND)) {
-                host().send(to, message);
+                sent = copy == FIRST ? message : new ToSecond(message);
+            } else if (fault != null && isForSecond(to) != (copy == SECOND)) {
+                return;
+            }
+            host().send(to, sent);
+            DeviationListener listener = compromises.listener();
+            if (listener != null && fault != null) {
+                listener.sentByTwin(id(), copy, to, sent);
             }
         }
 
@@ -170,7 +186,7 @@ final class TwinNode implements NodeWrapper {
     }
 
     /** A message from a second copy to itself or to another second copy. */
-    private record ToSecond(Message message) implements Message {
+    private record ToSecond(Message message) implements Envelope {
 
         private static final long KIND = ContentHash.hash("to-second");
 
@@ -180,8 +196,8 @@ final class TwinNode implements NodeWrapper {
         }
 
         @Override
-        public String kindName() {
-            return message.kindName();
+        public Message value() {
+            return message;
         }
 
         @Override

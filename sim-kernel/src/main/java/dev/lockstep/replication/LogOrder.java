@@ -1,18 +1,21 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ExecutedRequests;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.Operation;
+import java.util.BitSet;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
-/** The execution order of writes: their log order, as reported by the first server to apply each. */
+/** The execution order of writes: their log order, as reported by the first correct server to apply each. */
 final class LogOrder implements ExecutionOrder {
 
     private record Write(int client, Operation operation) {}
 
+    private final BitSet byzantine = new BitSet();
     private final ExecutedRequests requests = new ExecutedRequests();
     private final TreeMap<Long, Write> unapplied = new TreeMap<>();
 
@@ -23,7 +26,9 @@ final class LogOrder implements ExecutionOrder {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof ReplicaEvent.Applied applied) {
+        if (event instanceof NodeLifecycle.Compromised) {
+            byzantine.set(node);
+        } else if (event instanceof ReplicaEvent.Applied applied && !byzantine.get(node)) {
             Write write = unapplied.remove(applied.operationId());
             if (write != null) {
                 requests.executed(write.client(), applied.operationId(), 0, write.operation());

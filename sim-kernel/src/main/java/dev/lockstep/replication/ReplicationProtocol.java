@@ -2,6 +2,7 @@ package dev.lockstep.replication;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.hosting.Hosting;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -128,11 +129,25 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
 
     @Override
     public List<Invariant> invariants(O options, Cluster cluster) {
-        return List.of(
+        List<Invariant> all = List.of(
                 new OneLeaderPerTerm(),
                 new SameEntriesEverywhere(),
                 new SameSnapshotsEverywhere(),
                 new NothingGoesBack());
+        return survivedByzantine(options, cluster) == 0
+                ? all
+                : all.stream().map(ReplicationProtocol::ofCorrectReplicas).toList();
+    }
+
+    /** Returns an invariant that ignores the events of a node from the time at which it becomes Byzantine. */
+    protected static Invariant ofCorrectReplicas(Invariant invariant) {
+        return new CorrectReplicas(invariant);
+    }
+
+    /** Returns the one invariant that needs nothing but a {@link ReplicaState}. */
+    @Internal
+    protected static Invariant sameEntriesEverywhere() {
+        return new SameEntriesEverywhere();
     }
 
     @Override
