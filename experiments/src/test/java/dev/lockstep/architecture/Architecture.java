@@ -97,7 +97,7 @@ final class Architecture {
         arrow("check", "hosting", "host", "node", "random");
         arrow("protocol", "check", "host", "node", "random");
         arrow("model", "check", "protocol", "node");
-        arrow("byzantine", "protocol", "node", "random");
+        arrow("byzantine", "protocol", "check", "node", "random");
         arrow("testing", "machine", "protocol", "host", "node", "random");
         arrow("trace", "check", "host", "node", "random");
         arrow("machine", "host", "node", "random");

@@ -1,12 +1,24 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ByzantineBehaviour;
+import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The registry of the Byzantine behaviours available for a protocol: the generic ones plus the protocol's own. */
 public final class Behaviours {
+
+    /** The name of the generic equivocation. A protocol's own behaviour of that name replaces it. */
+    @Internal
+    public static final String EQUIVOCATION = "equivocation";
+
+    private final List<ByzantineBehaviour> ofProtocol;
+    /** The behaviour that carries the protocol's schema, or null. */
+    private final @Nullable StructuralMutation declared;
 
     private final List<ByzantineBehaviour> all =
             new ArrayList<>(List.of(new Silent(), new ReplayAttack(), Twins.INSTANCE, new Outdated()));
@@ -17,6 +29,23 @@ public final class Behaviours {
      * @throws IllegalArgumentException if two behaviours have the same name
      */
     public Behaviours(List<ByzantineBehaviour> ofProtocol) {
+        this(ofProtocol, false);
+    }
+
+    /**
+     * Creates the registry for a run.
+     *
+     * @param toleratesByzantine whether the protocol may rely on signatures, even if it has no schema that declares them
+     */
+    @Internal
+    public Behaviours(List<ByzantineBehaviour> ofProtocol, boolean toleratesByzantine) {
+        this.ofProtocol = List.copyOf(ofProtocol);
+        this.declared = ofProtocol.stream()
+                .filter(StructuralMutation.class::isInstance)
+                .map(StructuralMutation.class::cast)
+                .findFirst()
+                .orElse(null);
+        StructuralMutation mutation = declared == null ? StructuralMutation.of(MessageSchema.EMPTY) : declared;
         for (ByzantineBehaviour behaviour : ofProtocol) {
             if (names().contains(behaviour.name()) || behaviour.name().equals(Medley.NAME)) {
                 throw new IllegalArgumentException("behaviour=" + behaviour.name() + " must be registered only once");
@@ -27,11 +56,24 @@ public final class Behaviours {
                 .filter(behaviour -> !(behaviour instanceof StructuralMutation))
                 .toList()));
         if (!names().contains(ForgedValues.NAME)) {
-            all.add(new ForgedValues());
+            all.add(new ForgedValues(declared != null || toleratesByzantine ? mutation : null));
         }
         if (!names().contains(StructuralMutation.NAME)) {
-            all.add(StructuralMutation.of(MessageSchema.EMPTY));
+            all.add(mutation);
         }
+        if (!names().contains(EQUIVOCATION)) {
+            all.add(new Equivocation(declared));
+        }
+    }
+
+    /** Returns the memory that holds a behaviour to the schema, or null if there is no schema or the behaviour is generic. */
+    @Nullable
+    SeenSignatures seenSignatures(ByzantineBehaviour behaviour, NodeContext context, Cluster cluster) {
+        boolean isOwn = behaviour instanceof Medley
+                || (ofProtocol.contains(behaviour) && !(behaviour instanceof StructuralMutation));
+        return declared != null && isOwn && RuntimeFeature.SIGNATURE_RULE.isIn(context)
+                ? declared.seenSignatures(context, cluster)
+                : null;
     }
 
     /** Returns the names of all behaviours. */
@@ -50,7 +92,9 @@ public final class Behaviours {
     @Internal
     public List<ByzantineBehaviour> generated() {
         return all.stream()
-                .filter(behaviour -> !(behaviour instanceof ForgedValues || behaviour instanceof StructuralMutation))
+                .filter(behaviour -> !(behaviour instanceof ForgedValues
+                        || behaviour instanceof StructuralMutation
+                        || behaviour instanceof Equivocation))
                 .toList();
     }
 

@@ -50,7 +50,7 @@ final class ByzantineNode implements NodeWrapper {
         // a behaviour must not drop new options: the node needs them when it is correct again
         if (from != context.id() && !(message instanceof Reconfigure)) {
             for (Stage stage : stages) {
-                if (!stage.deviation.onReceive(stage, from, message)) {
+                if (!stage.deviation.onReceive(stage, from, stage.shown(message))) {
                     stage.markDeviated();
                     alterations.report(context.id());
                     return;
@@ -83,8 +83,7 @@ final class ByzantineNode implements NodeWrapper {
             Stage stage = stages.stream()
                     .filter(old -> old.misbehaviour.equals(misbehaviour))
                     .findFirst()
-                    .orElseGet(() ->
-                            new Stage(misbehaviour, misbehaviour.behaviour().begin(context, cluster)));
+                    .orElseGet(() -> new Stage(misbehaviour, context));
             stage.position = renewed.size();
             renewed.add(stage);
         }
@@ -111,7 +110,7 @@ final class ByzantineNode implements NodeWrapper {
         Object altered = value;
         for (Stage stage : stages) {
             Object before = altered;
-            altered = stage.deviation.onStore(stage, before);
+            altered = stage.deviation.onStore(stage, stage.shown(before));
             if (!stage.hasDeviated && !before.equals(altered)) {
                 stage.markDeviated();
             }
@@ -145,6 +144,7 @@ final class ByzantineNode implements NodeWrapper {
 
         private final Misbehaviour misbehaviour;
         private final Deviation deviation;
+        private final @Nullable SeenSignatures signatures;
         private int position;
         private long draws;
         private boolean hasDeviated;
@@ -154,9 +154,18 @@ final class ByzantineNode implements NodeWrapper {
 
         private int expectedReceiver;
 
-        Stage(Misbehaviour misbehaviour, Deviation deviation) {
+        Stage(Misbehaviour misbehaviour, NodeContext context) {
             this.misbehaviour = misbehaviour;
-            this.deviation = deviation;
+            this.deviation = misbehaviour.behaviour().begin(context, cluster);
+            this.signatures = compromises.behaviours().seenSignatures(misbehaviour.behaviour(), context, cluster);
+        }
+
+        /** Returns its argument, which the behaviour may use from now on. */
+        <T> T shown(T value) {
+            if (signatures != null) {
+                signatures.add(value);
+            }
+            return value;
         }
 
         /**
@@ -166,7 +175,7 @@ final class ByzantineNode implements NodeWrapper {
         void intercept(int to, Message message) {
             expected = message;
             expectedReceiver = to;
-            deviation.onSend(this, to, message);
+            deviation.onSend(this, to, shown(message));
             if (expected != null) {
                 expected = null;
                 markDeviated();
@@ -195,6 +204,12 @@ final class ByzantineNode implements NodeWrapper {
         public void send(int to, Message message) {
             if ((!hasDeviated || alterations.isRecording()) && !(to == expectedReceiver && message.equals(expected))) {
                 markDeviated();
+            }
+            if (signatures != null) {
+                signatures.check(
+                        misbehaviour.behaviour().name(),
+                        message,
+                        interceptor.host().storage());
             }
             expected = null;
             pass(position + 1, to, message);

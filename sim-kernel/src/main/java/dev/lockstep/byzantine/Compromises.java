@@ -1,6 +1,8 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
@@ -14,12 +16,22 @@ import org.jspecify.annotations.Nullable;
 public final class Compromises {
 
     private final Cluster cluster;
+    private final Behaviours behaviours;
+    private final RoundSchedule schedule;
     private final State[] states;
     private @Nullable DeviationListener listener;
 
     /** Creates a tracker in which all nodes are correct. */
     public Compromises(Cluster cluster) {
+        this(cluster, new Behaviours(List.of()), 0);
+    }
+
+    /** Creates the tracker for a run with these behaviours and this seed. */
+    @Internal
+    public Compromises(Cluster cluster, Behaviours behaviours, long seed) {
         this.cluster = cluster;
+        this.behaviours = behaviours;
+        this.schedule = new RoundSchedule(seed);
         this.states = Stream.generate(State::new).limit(cluster.size()).toArray(State[]::new);
     }
 
@@ -66,6 +78,50 @@ public final class Compromises {
     /** Returns the active Byzantine faults of a node. */
     List<Misbehaviour> of(int node) {
         return states[node].active;
+    }
+
+    /** Returns the first active fault that gives a node a twin, or null. */
+    @Nullable
+    Misbehaviour twinsOf(int node) {
+        for (Misbehaviour misbehaviour : of(node)) {
+            if (misbehaviour.behaviour() instanceof TwinBehaviour) {
+                return misbehaviour;
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether a node has a twin with the same behaviour and victims as the given fault. */
+    boolean colludes(int node, Misbehaviour twins) {
+        Misbehaviour other = node < 0 || node >= states.length ? null : twinsOf(node);
+        return other != null
+                && other.behaviour().equals(twins.behaviour())
+                && other.victims().equals(twins.victims());
+    }
+
+    void sendAsTwin(NodeContext host, int twin, int to, Message message) {
+        host.send(to, message);
+        if (listener != null) {
+            listener.sentByTwin(host.id(), twin, to, message);
+        }
+    }
+
+    void reportVariant(int node, int to, Message original, Message variant) {
+        if (listener != null) {
+            listener.altered(node, Behaviours.EQUIVOCATION, to, original, List.of(variant));
+        }
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Behaviours behaviours() {
+        return behaviours;
+    }
+
+    RoundSchedule schedule() {
+        return schedule;
     }
 
     /** The state of one node. On real threads, the control thread writes it and the node's thread reads it. */

@@ -2,10 +2,13 @@ package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Deviation;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outbox;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,13 +16,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces every {@link Value} in a message with one that no client wrote. It finds them in records and lists, so it needs no
- * knowledge of the protocol; digests and authenticators are left as they are.
+ * Replaces the {@link Value}s in the records and lists of a message with one that no client wrote, as far as the schema
+ * allows. Digests are left as they are.
  */
 final class ForgedValues implements ByzantineBehaviour {
 
     static final String NAME = "forged-values";
     private static final String TEXT = "forged";
+    private static final MessageSchema NOTHING_SIGNED = MessageSchema.EMPTY.unsignedOtherwise();
+
+    private final @Nullable StructuralMutation mutation;
+
+    /** Creates the behaviour for a protocol with the given schema, or null for one that signs nothing. */
+    ForgedValues(@Nullable StructuralMutation mutation) {
+        this.mutation = mutation;
+    }
 
     @Override
     public String name() {
@@ -33,38 +44,49 @@ final class ForgedValues implements ByzantineBehaviour {
 
     @Override
     public Deviation begin(NodeContext context, Cluster cluster) {
-        return new Deviation() {
-            @Override
-            public void onSend(Outbox outbox, int to, Message message) {
-                outbox.send(to, message instanceof Record parts ? (Message) forgeRecord(parts) : message);
+        MessageSchema schema = mutation == null || !RuntimeFeature.SIGNATURE_RULE.isIn(context)
+                ? NOTHING_SIGNED
+                : mutation.schema(context, cluster);
+        return new Forger(schema, context.id(), cluster);
+    }
+
+    private record Forger(MessageSchema schema, int self, Cluster cluster) implements Deviation {
+
+        @Override
+        public void onSend(Outbox outbox, int to, Message message) {
+            outbox.send(to, message instanceof Record parts ? (Message) forge(parts, cluster.isClient(to)) : message);
+        }
+
+        private @Nullable Object forge(@Nullable Object part) {
+            if (part instanceof Value value) {
+                return new Value(TEXT, Math.max(TEXT.length(), value.sizeBytes()));
+            } else if (part instanceof Record parts) {
+                return forge(parts, parts instanceof Operation || parts instanceof Outcome);
+            } else if (part instanceof List<?> elements) {
+                List<@Nullable Object> forged = new ArrayList<>();
+                elements.forEach(element -> forged.add(forge(element)));
+                return forged.equals(elements) ? elements : Collections.unmodifiableList(forged);
             }
-        };
-    }
-
-    private static @Nullable Object forge(@Nullable Object part) {
-        if (part instanceof Value value) {
-            return new Value(TEXT, Math.max(TEXT.length(), value.sizeBytes()));
-        } else if (part instanceof Record parts) {
-            return forgeRecord(parts);
-        } else if (part instanceof List<?> elements) {
-            List<@Nullable Object> forged = new ArrayList<>();
-            elements.forEach(element -> forged.add(forge(element)));
-            return forged.equals(elements) ? elements : Collections.unmodifiableList(forged);
+            return part;
         }
-        return part;
-    }
 
-    /** Returns a forged copy, or the original if it contains no value or its constructor rejects the forgery. */
-    private static Record forgeRecord(Record original) {
-        RecordType type = RecordType.of(original);
-        @Nullable Object[] values = type.values(original);
-        boolean isChanged = false;
-        for (int i = 0; i < values.length; i++) {
-            Object forged = forge(values[i]);
-            isChanged |= forged != values[i];
-            values[i] = forged;
+        /**
+         * Returns a forged copy, or the original if it has no value that may change.
+         *
+         * @param isPlain whether the record needs no declaration: it is a reply to a client, or Lockstep's own data
+         */
+        private Object forge(Record original, boolean isPlain) {
+            if (!schema.isEditable(original, self) && !(isPlain && schema.of(original) == null)) {
+                return original;
+            }
+            @Nullable Object[] values = RecordType.of(original).values(original);
+            boolean isChanged = false;
+            for (int i = 0; i < values.length; i++) {
+                Object forged = forge(values[i]);
+                isChanged |= forged != values[i];
+                values[i] = forged;
+            }
+            return isChanged ? schema.rebuild(original, values, self) : original;
         }
-        Record forgery = isChanged ? type.create(values) : null;
-        return forgery == null ? original : forgery;
     }
 }

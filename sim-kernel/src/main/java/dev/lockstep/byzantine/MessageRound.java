@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.byzantine.RecordType.Field;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
@@ -8,7 +9,10 @@ import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +24,20 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class MessageRound {
 
+    private static final String POSITION = "height|slot|seq|sequence|index|instance";
     private static final Pattern NAME = Pattern.compile(
-            "(new|next)?(view|round|height|epoch|term|ballot|slot|seq|sequence|index|instance)(number|num|no|id)?");
+            "(?:new|next)?(view|round|epoch|term|ballot|" + POSITION + ")(?:number|num|no|id)?",
+            Pattern.CASE_INSENSITIVE);
     private static final int MAX_DEPTH = 4;
 
-    private static final ClassValue<int[]> POSITIONS = new ClassValue<>() {
+    /** For each record class, the name of the part of a round that each field is, or an empty string. Empty if none is. */
+    private static final ClassValue<List<String>> NAMES = new ClassValue<>() {
         @Override
-        protected int[] computeValue(Class<?> type) {
-            return RecordType.of(type).positionsOf(MessageRound::isRound);
+        protected List<String> computeValue(Class<?> type) {
+            List<String> names = RecordType.of(type).fields().stream()
+                    .map(MessageRound::nameOf)
+                    .toList();
+            return names.stream().allMatch(String::isEmpty) ? List.of() : names;
         }
     };
 
@@ -40,36 +50,55 @@ public final class MessageRound {
         if (holder == null) {
             return OptionalLong.empty();
         }
-        RecordType type = RecordType.of(holder);
-        @Nullable Object[] values = type.values(holder);
         long hash = 0;
-        for (int position : POSITIONS.get(holder.getClass())) {
-            if (values[position] instanceof Number number) {
-                String name =
-                        NAME.matcher(lowerCase(type.fields().get(position))).replaceFirst("$2");
-                hash += Mix.mix(ContentHash.hash(name), number.longValue());
-            }
+        for (Map.Entry<String, Long> field : fieldsOf(holder).entrySet()) {
+            hash += Mix.mix(ContentHash.hash(field.getKey()), field.getValue());
         }
         return OptionalLong.of(hash);
     }
 
-    /** Returns whether a field is part of the round of its record. */
-    static boolean isRound(RecordType.Field field) {
-        return (field.type() == long.class || field.type() == int.class)
-                && NAME.matcher(lowerCase(field)).matches();
+    /** Returns whether the round of a record is that of another, or a part of it, such as its height. */
+    static boolean agree(Record part, Record whole) {
+        return fieldsOf(whole).entrySet().containsAll(fieldsOf(part).entrySet());
     }
 
-    private static String lowerCase(RecordType.Field field) {
-        return field.name().toLowerCase(Locale.ROOT);
+    /** Returns whether a field is part of the round of its record. */
+    static boolean isRound(Field field) {
+        return !nameOf(field).isEmpty();
+    }
+
+    /** Returns whether a field is a position in the log, rather than an attempt to fill it. */
+    static boolean isPosition(Field field) {
+        return nameOf(field).matches(POSITION);
+    }
+
+    private static String nameOf(Field field) {
+        Matcher matcher = NAME.matcher(field.name());
+        return (field.type() == long.class || field.type() == int.class) && matcher.matches()
+                ? matcher.group(1).toLowerCase(Locale.ROOT)
+                : "";
+    }
+
+    private static Map<String, Long> fieldsOf(Record holder) {
+        List<String> names = NAMES.get(holder.getClass());
+        @Nullable Object[] values = RecordType.of(holder).values(holder);
+        Map<String, Long> fields = new TreeMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            if (!names.get(i).isEmpty() && values[i] instanceof Number number) {
+                fields.put(names.get(i), number.longValue());
+            }
+        }
+        return fields;
     }
 
     /** Returns the outermost record with a round, or null. */
-    static @Nullable Record holder(Message message) {
-        List<Record> level = Envelope.open(message) instanceof Record parts ? List.of(parts) : List.of();
+    static @Nullable Record holder(Object value) {
+        Object root = value instanceof Message message ? Envelope.open(message) : value;
+        List<Record> level = root instanceof Record parts ? List.of(parts) : List.of();
         for (int depth = 0; depth < MAX_DEPTH && !level.isEmpty(); depth++) {
             List<Record> next = new ArrayList<>();
             for (Record candidate : level) {
-                if (POSITIONS.get(candidate.getClass()).length > 0) {
+                if (!NAMES.get(candidate.getClass()).isEmpty()) {
                     return candidate;
                 }
                 for (Object part : RecordType.of(candidate).values(candidate)) {

@@ -9,8 +9,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares which parts of a protocol's messages a Byzantine node can construct, for {@link StructuralMutation}. An
- * undeclared type is assumed to be signed by another node and is only copied whole.
+ * Declares which parts of a protocol's messages are signed. A Byzantine node can use any signed value that it has seen or
+ * can sign itself, and no other. An undeclared type is assumed to be signed by another node and is only copied whole.
+ * {@link StructuralMutation#of} applies a schema to all behaviours of a protocol.
  *
  * <p>A declaration covers the subtypes of its type, and the first matching declaration applies. Instances are
  * immutable; each method returns an extended copy.
@@ -55,7 +56,7 @@ public final class MessageSchema {
      * Declares records with a signature or MAC that receivers verify against the content. A Byzantine node may change
      * any of them. It re-signs its own records, while those of other nodes retain their old signature.
      *
-     * @param sign returns the record with a valid signature; called only if the signer is the Byzantine node
+     * @param sign returns the record with a valid signature; Lockstep sends its result only if the signer is the Byzantine node
      * @throws IllegalArgumentException under the same conditions as {@link #unsigned}
      */
     public <T> MessageSchema signed(Class<T> type, ToIntFunction<? super T> signer, UnaryOperator<T> sign) {
@@ -125,6 +126,54 @@ public final class MessageSchema {
             return converted.toParts().apply(value);
         }
         return value instanceof Record parts ? parts : null;
+    }
+
+    /** Returns the node that has signed a value, or {@code otherwise} if it is not declared to be signed. */
+    int signerOf(Object value, int otherwise) {
+        Declaration declaration = of(value);
+        if (declaration instanceof Signed signed) {
+            return signed.signer().applyAsInt(value);
+        }
+        return declaration instanceof Fixed fixed && fixed.signer() != null
+                ? fixed.signer().applyAsInt(value)
+                : otherwise;
+    }
+
+    boolean isForeign(Object value, int self) {
+        return signerOf(value, self) != self;
+    }
+
+    /** Returns whether a node may change the parts of a value. If receivers verify, the result need not be valid. */
+    boolean isEditable(Object value, int self) {
+        Declaration declaration = of(value);
+        if (declaration instanceof Signed signed) {
+            return signed.sign() != null || !isForeign(value, self);
+        }
+        return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
+    }
+
+    /**
+     * Rebuilds a value with new {@linkplain #partsOf parts}, and signs it if it is this node's. Returns the original if the
+     * result would be a forgery or its constructor rejects it.
+     */
+    Object rebuild(Object original, @Nullable Object[] values, int self) {
+        Declaration declaration = of(original);
+        Class<?> type = declaration instanceof Converted converted
+                ? converted.toParts().apply(original).getClass()
+                : original.getClass();
+        Record built = RecordType.of(type).create(values);
+        if (built == null) {
+            return original;
+        } else if (declaration instanceof Converted converted) {
+            return converted.fromParts().apply(built);
+        } else if (declaration instanceof Signed signed) {
+            UnaryOperator<Object> sign = signed.sign();
+            if (isForeign(built, self)) {
+                return sign == null ? original : built;
+            }
+            return sign == null ? built : sign.apply(built);
+        }
+        return built;
     }
 
     private MessageSchema with(Declaration added) {

@@ -32,12 +32,13 @@ final class MutationCorpus {
     private static final int FILTER_BITS = 1 << 16;
 
     private final MessageSchema schema;
+    private final boolean usesTypeArguments;
     private final Map<Object, Pool> pools = new HashMap<>();
     /** Whole messages that this node sent, or received from a replica. */
-    private final Map<Class<?>, Pool> messages = new HashMap<>();
+    private final Map<Object, Pool> messages = new HashMap<>();
 
-    private final List<Class<?>> typesFromReplicas = new ArrayList<>();
-    private final Set<Class<?>> typesFromClients = new HashSet<>();
+    private final List<Object> typesFromReplicas = new ArrayList<>();
+    private final Set<Object> typesFromClients = new HashSet<>();
     /** A Bloom filter of the lists of messages that arrived inside other messages. */
     private final BitSet receivedLists = new BitSet();
     /** Whether a received message was too large to examine, so that the filter is incomplete. */
@@ -46,17 +47,23 @@ final class MutationCorpus {
     private long observed;
     private int partsLeft;
 
-    MutationCorpus(MessageSchema schema) {
+    /**
+     * Creates an empty corpus.
+     *
+     * @param usesTypeArguments whether a {@code Signed<Vote>} and a {@code Signed<Proposal>} count as different types
+     */
+    MutationCorpus(MessageSchema schema, boolean usesTypeArguments) {
         this.schema = schema;
+        this.usesTypeArguments = usesTypeArguments;
     }
 
     void sent(Message message) {
-        messages.computeIfAbsent(message.getClass(), unseen -> new Pool()).add(message);
+        messages.computeIfAbsent(typeOf(message), unseen -> new Pool()).add(message);
         index(message, false);
     }
 
     void received(Message message, boolean isFromReplica) {
-        Class<?> type = message.getClass();
+        Object type = typeOf(message);
         if (!isFromReplica) {
             typesFromClients.add(type);
         } else {
@@ -68,18 +75,30 @@ final class MutationCorpus {
         index(message, true);
     }
 
-    /** Returns a value of this class that was seen in a similar field, or null. */
+    /** Returns a value of a field's declared type that was seen in a similar field, or null. */
     @Nullable
-    Object sample(Field field, Class<?> type, long bits) {
-        Pool pool = pools.get(key(field.name(), type));
-        return pool == null ? null : pool.sample(bits);
+    Object sample(Field field, long bits) {
+        return sample(
+                pools,
+                key(field.name(), usesTypeArguments && field.generic() != null ? field.generic() : field.type()),
+                bits);
     }
 
-    /** Returns a whole message of this class, or null. */
+    /** Returns a value of the same type as the given one that was seen in a similar field, or null. */
     @Nullable
-    Message message(Class<?> type, long bits) {
-        Pool pool = messages.get(type);
-        return pool == null ? null : (Message) pool.sample(bits);
+    Object sampleLike(Field field, Object value, long bits) {
+        return sample(pools, key(field.name(), typeOf(value)), bits);
+    }
+
+    /** Returns a whole message of the same type, or null. */
+    @Nullable
+    Message messageLike(Message message, long bits) {
+        return (Message) sample(messages, typeOf(message), bits);
+    }
+
+    private static @Nullable Object sample(Map<Object, Pool> pools, Object key, long bits) {
+        Pool pool = pools.get(key);
+        return pool == null ? null : pool.sample(bits);
     }
 
     /** Returns a whole message of a class that only replicas send to replicas, or null. */
@@ -88,8 +107,8 @@ final class MutationCorpus {
         if (typesFromReplicas.isEmpty()) {
             return null;
         }
-        Class<?> type = typesFromReplicas.get((int) Draws.below(bits, typesFromReplicas.size()));
-        return typesFromClients.contains(type) ? null : message(type, Mix.mix64(bits));
+        Object type = typesFromReplicas.get((int) Draws.below(bits, typesFromReplicas.size()));
+        return typesFromClients.contains(type) ? null : (Message) sample(messages, type, Mix.mix64(bits));
     }
 
     /**
@@ -99,8 +118,8 @@ final class MutationCorpus {
      */
     boolean isCollectedHere(List<?> elements) {
         for (Object element : elements) {
-            Pool pool = element == null ? null : messages.get(element.getClass());
-            if (pool == null || typesFromClients.contains(element.getClass()) || !pool.contains(element)) {
+            Pool pool = element == null ? null : messages.get(typeOf(element));
+            if (pool == null || typesFromClients.contains(typeOf(element)) || !pool.contains(element)) {
                 return false;
             }
         }
@@ -129,7 +148,7 @@ final class MutationCorpus {
             indexElements(name, elements, isReceived);
             return;
         }
-        pools.computeIfAbsent(key(name, value.getClass()), unseen -> new Pool()).add(value);
+        pools.computeIfAbsent(key(name, typeOf(value)), unseen -> new Pool()).add(value);
         Record parts = value instanceof Number ? null : schema.partsOf(value);
         if (parts != null) {
             RecordType type = RecordType.of(parts);
@@ -173,8 +192,16 @@ final class MutationCorpus {
         return (int) Draws.below(hash, FILTER_BITS);
     }
 
-    private static Object key(String name, Class<?> type) {
-        return isScalar(type) || type == Containers.Entry.class ? new NamedType(name, type) : type;
+    private Object typeOf(Object value) {
+        return usesTypeArguments && value instanceof Record parts
+                ? RecordType.of(parts).typeOf(parts)
+                : value.getClass();
+    }
+
+    private static Object key(String name, Object type) {
+        return type instanceof Class<?> plain && (isScalar(plain) || plain == Containers.Entry.class)
+                ? new NamedType(name, plain)
+                : type;
     }
 
     private record NamedType(String name, Class<?> type) {}

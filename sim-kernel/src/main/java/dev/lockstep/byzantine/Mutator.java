@@ -1,7 +1,5 @@
 package dev.lockstep.byzantine;
 
-import dev.lockstep.byzantine.MessageSchema.Converted;
-import dev.lockstep.byzantine.MessageSchema.Declaration;
 import dev.lockstep.byzantine.MessageSchema.Fixed;
 import dev.lockstep.byzantine.MessageSchema.Signed;
 import dev.lockstep.byzantine.RecordType.Field;
@@ -12,12 +10,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Mutates one message: follows a random path into it, edits the part at the end, and rebuilds the records along the path. Every record
- * is built by {@link #rebuild}, which enforces the schema. A method that cannot change a part returns the same object.
+ * is built by {@link MessageSchema#rebuild}. A method that cannot change a part returns the same object.
  */
 final class Mutator {
 
@@ -88,7 +85,7 @@ final class Mutator {
     /** Edits the value of a field, or an element, that this node may choose freely. */
     private @Nullable Object edit(Field field, @Nullable Object value) {
         if (value == null) {
-            return corpus.sample(field, field.type(), bits());
+            return corpus.sample(field, bits());
         }
         List<?> elements = Containers.elements(value);
         if (elements != null) {
@@ -107,7 +104,7 @@ final class Mutator {
         Record parts = schema.partsOf(value);
         if (parts == null) {
             return value;
-        } else if (!isEditable(value)) {
+        } else if (!schema.isEditable(value, self)) {
             return schema.of(value) == null ? editCollected(value, parts) : value;
         }
         RecordType type = RecordType.of(parts);
@@ -124,7 +121,7 @@ final class Mutator {
             return substitute(value, new Substitution(field.name(), old, edited, oneIn(2)));
         }
         values[index] = edited;
-        return rebuild(value, type, values);
+        return schema.rebuild(value, values, self);
     }
 
     /** Edits a record of an undeclared type, in which only the lists that this node assembled itself may change. */
@@ -143,7 +140,7 @@ final class Mutator {
                 values[index] = editCollected(old, nested);
             }
             if (values[index] != old) {
-                return rebuild(value, type, values);
+                return schema.rebuild(value, values, self);
             }
         }
         return value;
@@ -156,7 +153,7 @@ final class Mutator {
         int at = size == 0 || oneIn(3) ? size - 1 : below(size);
         Object chosen = size == 0 ? null : list.get(at);
         if (chosen == null) {
-            Object added = corpus.sample(element, element.type(), bits());
+            Object added = corpus.sample(element, bits());
             return added == null ? list : new ArrayList<>(List.of(added));
         } else if (below(LIST_SITES + sites(chosen)) >= LIST_SITES) {
             list.set(at, Objects.requireNonNullElse(edit(element, chosen), chosen));
@@ -185,7 +182,7 @@ final class Mutator {
         } else if (schema.of(value) instanceof Fixed) {
             return value;
         }
-        Object seen = Objects.requireNonNullElse(corpus.sample(field, value.getClass(), bits()), value);
+        Object seen = Objects.requireNonNullElse(corpus.sampleLike(field, value, bits()), value);
         if (seen.equals(value) || oneIn(SECONDARY_ONE_IN)) {
             int step = oneIn(2) ? 1 : -1;
             if (value instanceof Long number) {
@@ -210,7 +207,7 @@ final class Mutator {
             return substituteAll(value, elements, substitution);
         }
         Record parts = schema.partsOf(value);
-        if (parts == null || !isEditable(value)) {
+        if (parts == null || !schema.isEditable(value, self)) {
             return value;
         }
         RecordType type = RecordType.of(parts);
@@ -225,7 +222,7 @@ final class Mutator {
                 isChanged |= values[i] != old;
             }
         }
-        return isChanged ? rebuild(value, type, values) : value;
+        return isChanged ? schema.rebuild(value, values, self) : value;
     }
 
     private Object substituteAll(Object container, List<?> elements, Substitution substitution) {
@@ -238,48 +235,19 @@ final class Mutator {
             if (changed != null && changed != old) {
                 list.set(i, changed);
                 isChanged = true;
-                own = schema.of(changed) instanceof Signed && !isForeign(changed) ? changed : own;
+                own = schema.of(changed) instanceof Signed && !schema.isForeign(changed, self) ? changed : own;
             }
         }
         for (int i = 0; own != null && substitution.repeatsOwn() && i < list.size(); i++) {
-            if (list.get(i) != null && isForeign(list.get(i))) {
+            if (list.get(i) != null && isForeignRecord(list.get(i))) {
                 list.set(i, own);
             }
         }
         return isChanged ? Containers.like(container, list) : container;
     }
 
-    /**
-     * Rebuilds the value with new parts, and signs it if it is this node's. Returns the original if the result would be
-     * a forgery or its constructor rejects it.
-     */
-    private Object rebuild(Object original, RecordType type, @Nullable Object[] values) {
-        Record built = type.create(values);
-        Declaration declaration = schema.of(original);
-        if (built == null) {
-            return original;
-        } else if (declaration instanceof Converted converted) {
-            return converted.fromParts().apply(built);
-        } else if (declaration instanceof Signed signed) {
-            UnaryOperator<Object> sign = signed.sign();
-            if (isForeign(built)) {
-                return sign == null ? original : built;
-            }
-            return sign == null ? built : sign.apply(built);
-        }
-        return built;
-    }
-
-    private boolean isEditable(Object value) {
-        Declaration declaration = schema.of(value);
-        if (declaration instanceof Signed signed) {
-            return signed.sign() != null || !isForeign(value);
-        }
-        return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
-    }
-
-    private boolean isForeign(Object value) {
-        return schema.of(value) instanceof Signed signed && signed.signer().applyAsInt(value) != self;
+    private boolean isForeignRecord(Object value) {
+        return schema.of(value) instanceof Signed && schema.isForeign(value, self);
     }
 
     private boolean isLeaf(Object value) {
@@ -313,7 +281,7 @@ final class Mutator {
             return elements.isEmpty() ? 1 : LIST_SITES + sites(elements.get(elements.size() - 1));
         }
         Record parts = schema.partsOf(value);
-        if (parts == null || !isEditable(value)) {
+        if (parts == null || !schema.isEditable(value, self)) {
             return schema.of(value) instanceof Fixed ? 0 : 1;
         }
         int sites = 1;

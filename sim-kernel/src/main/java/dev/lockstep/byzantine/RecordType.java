@@ -3,6 +3,8 @@ package dev.lockstep.byzantine;
 import dev.lockstep.node.RecordClass;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +29,7 @@ final class RecordType {
     private final RecordClass recordClass;
     private final boolean isAccessible;
     private final List<Field> fields = new ArrayList<>();
+    private final int[] argumentPositions;
 
     private RecordType(RecordClass recordClass) {
         this.recordClass = recordClass;
@@ -34,23 +37,42 @@ final class RecordType {
         if (isAccessible) {
             for (RecordComponent component : recordClass.components()) {
                 fields.add(new Field(
-                        component.getName(), component.getType(), elementType(component), isNullable(component)));
+                        component.getName(), component.getType(), component.getGenericType(), isNullable(component)));
             }
         }
+        this.argumentPositions = positionsOf(field -> field.declared instanceof TypeVariable);
     }
 
     /**
      * A component of a record.
      *
-     * @param elementType the type of its elements if it is a collection; {@code Object} if unknown
+     * @param type its class; {@code Object} for an element whose class is generic or unknown
      */
-    record Field(String name, Class<?> type, Class<?> elementType, boolean isNullable) {
+    record Field(String name, Class<?> type, Type declared, boolean isNullable) {
 
         /** Returns a field that describes one element of this collection. */
         Field element() {
-            return new Field(name, elementType, Object.class, false);
+            Type element = type.isArray() ? type.getComponentType() : onlyArgument();
+            return new Field(name, element instanceof Class<?> plain ? plain : Object.class, element, false);
+        }
+
+        /** Returns its type if that is a class with one class as its argument, and otherwise null. */
+        @Nullable
+        Generic generic() {
+            return declared instanceof ParameterizedType generic && onlyArgument() instanceof Class<?> argument
+                    ? new Generic(generic.getRawType(), argument)
+                    : null;
+        }
+
+        private Type onlyArgument() {
+            return declared instanceof ParameterizedType generic && generic.getActualTypeArguments().length == 1
+                    ? generic.getActualTypeArguments()[0]
+                    : Object.class;
         }
     }
+
+    /** A generic record class with its type argument. */
+    record Generic(Type raw, Class<?> argument) {}
 
     static RecordType of(Record value) {
         return TYPES.get(value.getClass());
@@ -71,6 +93,12 @@ final class RecordType {
         return fields;
     }
 
+    /** Returns the class of a record, or its {@link Generic} type if a component reveals the argument. */
+    Object typeOf(Record value) {
+        Object argument = argumentPositions.length == 0 ? null : values(value)[argumentPositions[0]];
+        return argument == null ? value.getClass() : new Generic(value.getClass(), argument.getClass());
+    }
+
     /** Returns a new array with the value of each field. */
     @Nullable
     Object[] values(Record value) {
@@ -85,17 +113,6 @@ final class RecordType {
         } catch (ReflectiveOperationException | IllegalArgumentException rejected) {
             return null;
         }
-    }
-
-    private static Class<?> elementType(RecordComponent component) {
-        if (component.getType().isArray()) {
-            return component.getType().getComponentType();
-        }
-        return component.getGenericType() instanceof ParameterizedType generic
-                        && generic.getActualTypeArguments().length == 1
-                        && generic.getActualTypeArguments()[0] instanceof Class<?> element
-                ? element
-                : Object.class;
     }
 
     private static boolean isNullable(RecordComponent component) {

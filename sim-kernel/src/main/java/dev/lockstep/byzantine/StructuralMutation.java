@@ -6,6 +6,7 @@ import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Deviation;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The Byzantine behaviour {@code structural}, which removes, repeats, swaps and splices the parts of outgoing messages,
  * using parts of messages that the node has sent or received. Every protocol has this behaviour with
  * {@link MessageSchema#EMPTY}. To enable deeper mutations, return an instance with a schema from
- * {@link dev.lockstep.protocol.Protocol#behaviours}.
+ * {@link dev.lockstep.protocol.Protocol#behaviours}. That schema then applies to all other behaviours too.
  */
 public final class StructuralMutation implements ByzantineBehaviour {
 
@@ -33,14 +34,16 @@ public final class StructuralMutation implements ByzantineBehaviour {
     public static final String NAME = "structural";
 
     private final BiFunction<NodeContext, Cluster, MessageSchema> schemas;
+    private final boolean isPerNode;
 
-    private StructuralMutation(BiFunction<NodeContext, Cluster, MessageSchema> schemas) {
+    private StructuralMutation(BiFunction<NodeContext, Cluster, MessageSchema> schemas, boolean isPerNode) {
         this.schemas = schemas;
+        this.isPerNode = isPerNode;
     }
 
     /** Returns the behaviour for messages with the given schema. */
     public static StructuralMutation of(MessageSchema schema) {
-        return new StructuralMutation((context, cluster) -> schema);
+        return new StructuralMutation((context, cluster) -> schema, false);
     }
 
     /**
@@ -48,7 +51,7 @@ public final class StructuralMutation implements ByzantineBehaviour {
      * The function must not retain the context.
      */
     public static StructuralMutation perNode(BiFunction<NodeContext, Cluster, MessageSchema> schemas) {
-        return new StructuralMutation(schemas);
+        return new StructuralMutation(schemas, true);
     }
 
     @Override
@@ -63,7 +66,16 @@ public final class StructuralMutation implements ByzantineBehaviour {
 
     @Override
     public Deviation begin(NodeContext context, Cluster cluster) {
-        return new Mutating(schemas.apply(context, cluster), cluster.replicas());
+        return new Mutating(schema(context, cluster), cluster.replicas(), RuntimeFeature.SIGNATURE_RULE.isIn(context));
+    }
+
+    MessageSchema schema(NodeContext context, Cluster cluster) {
+        return schemas.apply(context, cluster);
+    }
+
+    /** Returns an empty memory for another behaviour of this node. */
+    SeenSignatures seenSignatures(NodeContext context, Cluster cluster) {
+        return new SeenSignatures(schema(context, cluster), context.id(), !isPerNode);
     }
 
     /**
@@ -100,10 +112,10 @@ public final class StructuralMutation implements ByzantineBehaviour {
         private @Nullable List<Message> sharedMutants;
         private boolean equivocates;
 
-        Mutating(MessageSchema schema, int replicas) {
+        Mutating(MessageSchema schema, int replicas, boolean usesTypeArguments) {
             this.schema = schema;
             this.replicas = replicas;
-            corpus = new MutationCorpus(schema);
+            corpus = new MutationCorpus(schema, usesTypeArguments);
         }
 
         @Override
@@ -185,9 +197,7 @@ public final class StructuralMutation implements ByzantineBehaviour {
 
         /** Returns a genuine message of this or another node, of a type that the receiver expects. */
         private @Nullable Message wholeMessage(int to, Message like, long bits) {
-            return to < replicas && (bits & 2) == 0
-                    ? corpus.messageForReplica(bits)
-                    : corpus.message(like.getClass(), bits);
+            return to < replicas && (bits & 2) == 0 ? corpus.messageForReplica(bits) : corpus.messageLike(like, bits);
         }
     }
 

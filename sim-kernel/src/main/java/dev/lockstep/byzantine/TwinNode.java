@@ -1,7 +1,9 @@
 package dev.lockstep.byzantine;
 
-import dev.lockstep.node.ContentHash;
-import dev.lockstep.node.Envelope;
+import static dev.lockstep.byzantine.TwinRouter.FIRST;
+import static dev.lockstep.byzantine.TwinRouter.SECOND;
+
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -11,29 +13,37 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Reconfigure;
-import dev.lockstep.random.Mix;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that a {@link Twins} fault can duplicate. While the fault is active, the victims communicate with the second
- * copy and all other nodes with the first. Between nodes that are duplicated with the same victims, each copy
- * communicates with its counterpart. External input goes to the first copy, and new options to both. Only the first copy emits events, because
- * observers could not interpret two histories under one id.
+ * A node that a {@link TwinBehaviour} can duplicate. The second instance starts from a copy of the disk. External input
+ * goes to the first, and new options to both. Only the first emits events, because observers could not interpret two
+ * histories under one id.
  */
 final class TwinNode implements NodeWrapper {
-
-    private static final int FIRST = 0;
-    private static final int SECOND = 1;
 
     private final NodeFactory factory;
     private final Node first;
     private final Compromises compromises;
     private final TwinTimers timers = new TwinTimers();
-    private final CopyContext firstContext = new CopyContext(FIRST);
-    private @Nullable Misbehaviour fault;
-    private @Nullable Node second;
-    private CopyContext secondContext = new CopyContext(SECOND);
+    private final TwinContext firstContext = new TwinContext(FIRST);
+    private @Nullable Second second;
+
+    /** The second instance, which exists while its fault is active. */
+    private static final class Second {
+        private final Misbehaviour fault;
+        private final TwinRouter router;
+        private final TwinContext context;
+        private @Nullable Node node;
+
+        Second(Misbehaviour fault, TwinRouter router, TwinContext context) {
+            this.fault = fault;
+            this.router = router;
+            this.context = context;
+        }
+    }
 
     TwinNode(NodeFactory factory, Node first, Compromises compromises) {
         this.factory = factory;
@@ -50,24 +60,29 @@ final class TwinNode implements NodeWrapper {
     public void start(NodeContext context) {
         enter(context);
         first.start(firstContext);
+        leave(context);
     }
 
     @Override
-    public void receive(NodeContext context, int from, Message message) {
+    public void receive(NodeContext context, int from, Message arrived) {
         enter(context);
-        Node twin = second;
-        if (message instanceof ToSecond own) {
-            if (twin != null) {
-                twin.receive(secondContext.entered(), from, own.message);
-            }
-        } else if (twin != null && message instanceof Reconfigure) {
-            first.receive(firstContext.entered(), from, message);
-            twin.receive(secondContext.entered(), from, message);
-        } else if (twin != null && from != context.id() && isForSecond(from)) {
-            twin.receive(secondContext.entered(), from, message);
-        } else {
+        Message message = ToSecond.unwrap(arrived);
+        if (receives(FIRST, context.id(), from, arrived)) {
             first.receive(firstContext.entered(), from, message);
         }
+        if (second != null && receives(SECOND, context.id(), from, arrived)) {
+            callSecond(second, (node, own) -> node.receive(own, from, message));
+        }
+        leave(context);
+    }
+
+    private boolean receives(int twin, int self, int from, Message message) {
+        if (message instanceof Reconfigure) {
+            return true;
+        } else if (second == null || from == self) {
+            return message instanceof ToSecond == (twin == SECOND);
+        }
+        return second.router.receives(twin, from, message);
     }
 
     @Override
@@ -76,133 +91,104 @@ final class TwinNode implements NodeWrapper {
         if (timers.takeIfDue(context, FIRST, timer)) {
             first.timeout(firstContext.entered(), timer);
         }
-        Node twin = second;
-        if (twin != null && timers.takeIfDue(context, SECOND, timer)) {
-            twin.timeout(secondContext.entered(), timer);
+        if (second != null && timers.takeIfDue(context, SECOND, timer)) {
+            callSecond(second, (node, own) -> node.timeout(own, timer));
         }
         timers.arm(context, timer);
+        leave(context);
     }
 
-    /** Begins a callback, creating or discarding the second copy as necessary. */
-    private void enter(NodeContext context) {
-        firstContext.use(context);
-        secondContext.use(context);
-        Misbehaviour now = twins(context.id());
-        if (Objects.equals(now, fault)) {
-            return;
-        }
-        fault = now;
-        second = null;
-        timers.forget(SECOND);
-        if (now != null) {
-            compromises.markDeviated(context.id(), now);
-            secondContext = new CopyContext(SECOND);
-            secondContext.use(context);
-            secondContext.storage.fork(context.storage());
-            Node twin = factory.create(secondContext);
-            second = twin;
-            twin.start(secondContext);
-            secondContext.storage.detach();
-        }
-    }
-
-    private @Nullable Misbehaviour twins(int node) {
-        for (Misbehaviour misbehaviour : compromises.of(node)) {
-            if (misbehaviour.behaviour() instanceof Twins) {
-                return misbehaviour;
+    private static void callSecond(Second twin, BiConsumer<Node, NodeContext> callback) {
+        try {
+            callback.accept(Objects.requireNonNull(twin.node), twin.context.entered());
+        } catch (RuntimeException | AssertionError failure) {
+            if (!twin.router.misleadsSecond() || !FailedCode.isViolation(failure)) {
+                throw failure;
             }
         }
-        return null;
     }
 
-    /** Returns whether a node that is not duplicated communicates with the second copy. */
-    private boolean isForSecond(int node) {
-        return fault != null && fault.isVictim(node) && !isTwinned(node);
+    /** Begins a callback, creating or discarding the second instance as necessary. */
+    private void enter(NodeContext context) {
+        firstContext.use(context);
+        Misbehaviour fault = compromises.twinsOf(context.id());
+        if (second != null && second.fault.equals(fault)) {
+            second.context.use(context);
+        } else if (second != null || fault != null) {
+            second = null;
+            timers.forget(SECOND);
+            if (fault != null && fault.behaviour() instanceof TwinBehaviour behaviour) {
+                startSecond(
+                        context,
+                        new Second(fault, behaviour.router(context, fault, compromises), new TwinContext(SECOND)));
+            }
+        }
     }
 
-    /** Returns whether another node is also duplicated, with the same victims. */
-    private boolean isTwinned(int node) {
-        Misbehaviour own = fault;
-        Misbehaviour other = node < 0 ? null : twins(node);
-        return own != null && other != null && other.victims().equals(own.victims());
+    private void startSecond(NodeContext context, Second twin) {
+        second = twin;
+        twin.context.use(context);
+        twin.context.storage.fork(context.storage());
+        twin.node = factory.create(twin.context);
+        twin.node.start(twin.context);
+        twin.context.storage.detach();
     }
 
-    /** The context of one copy. */
-    private final class CopyContext extends ForwardingContext {
+    private void leave(NodeContext context) {
+        if (second != null) {
+            second.router.flush(context);
+        }
+    }
 
-        private final int copy;
+    /** The context of one instance. */
+    private final class TwinContext extends ForwardingContext {
+
+        private final int twin;
         private final TwinStorage storage =
                 new TwinStorage(completion -> send(id(), completion), () -> host().storage());
 
-        /** Returns this context, for a callback of its copy. */
+        TwinContext(int twin) {
+            this.twin = twin;
+        }
+
+        /** Returns this context, for a callback of its instance. */
         NodeContext entered() {
             DeviationListener listener = compromises.listener();
-            if (listener != null && fault != null) {
-                listener.handledByTwin(id(), copy);
+            if (listener != null && second != null) {
+                listener.handledByTwin(id(), twin);
             }
             return this;
         }
 
-        CopyContext(int copy) {
-            this.copy = copy;
-        }
-
         @Override
         public void send(int to, Message message) {
-            Message sent = message;
-            if (to == id() || isTwinned(to)) {
-                sent = copy == FIRST ? message : new ToSecond(message);
-            } else if (fault != null && isForSecond(to) != (copy == SECOND)) {
-                return;
-            }
-            host().send(to, sent);
-            DeviationListener listener = compromises.listener();
-            if (listener != null && fault != null) {
-                listener.sentByTwin(id(), copy, to, sent);
+            if (second == null) {
+                host().send(to, message);
+            } else {
+                second.router.send(host(), twin, to, message);
             }
         }
 
         @Override
         public void setTimer(Timer timer, long delayNanos) {
-            timers.set(host(), copy, timer, delayNanos);
+            timers.set(host(), twin, timer, delayNanos);
         }
 
         @Override
         public void cancelTimer(Timer timer) {
-            timers.cancel(host(), copy, timer);
+            timers.cancel(host(), twin, timer);
         }
 
         @Override
         public Storage storage() {
-            return copy == FIRST ? host().storage() : storage;
+            return twin == FIRST ? host().storage() : storage;
         }
 
         @Override
         public void emit(ProtocolEvent event) {
-            if (copy == FIRST) {
+            if (twin == FIRST) {
                 host().emit(event);
             }
-        }
-    }
-
-    /** A message from a second copy to itself or to another second copy. */
-    private record ToSecond(Message message) implements Envelope {
-
-        private static final long KIND = ContentHash.hash("to-second");
-
-        @Override
-        public int sizeBytes() {
-            return message.sizeBytes();
-        }
-
-        @Override
-        public Message value() {
-            return message;
-        }
-
-        @Override
-        public long contentHash() {
-            return Mix.mix(KIND, message.contentHash());
         }
     }
 }

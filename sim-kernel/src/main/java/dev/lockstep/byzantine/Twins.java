@@ -1,20 +1,12 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.protocol.ByzantineBehaviour;
-import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.Deviation;
 
-/**
- * Runs two copies of a node under one identity (Bano et al., "Twins: BFT systems made robust", 2020). The second starts
- * from a copy of the disk, and only it communicates with the victims. This class is just a marker: {@link TwinNode}
- * implements the behaviour, for all messages regardless of the fault's {@code share}.
- */
-final class Twins implements ByzantineBehaviour {
+/** Twins with a fixed partition: the victims communicate with the second instance, and all other nodes with the first. */
+final class Twins extends TwinBehaviour {
 
     static final Twins INSTANCE = new Twins();
-
-    private static final Deviation NONE = new Deviation() {};
 
     private Twins() {}
 
@@ -29,7 +21,24 @@ final class Twins implements ByzantineBehaviour {
     }
 
     @Override
-    public Deviation begin(NodeContext context, Cluster cluster) {
-        return NONE;
+    TwinRouter router(NodeContext context, Misbehaviour fault, Compromises compromises) {
+        compromises.markDeviated(context.id(), fault);
+        return new TwinRouter() {
+            @Override
+            public boolean receives(int twin, int from, Message message) {
+                boolean isForSecond =
+                        message instanceof ToSecond || (fault.isVictim(from) && !compromises.colludes(from, fault));
+                return isForSecond == (twin == SECOND);
+            }
+
+            @Override
+            public void send(NodeContext host, int twin, int to, Message message) {
+                if (to == host.id() || compromises.colludes(to, fault)) {
+                    compromises.sendAsTwin(host, twin, to, ToSecond.addressed(twin, message));
+                } else if (fault.isVictim(to) == (twin == SECOND)) {
+                    compromises.sendAsTwin(host, twin, to, message);
+                }
+            }
+        };
     }
 }

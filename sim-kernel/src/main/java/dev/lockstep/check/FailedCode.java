@@ -30,6 +30,10 @@ public final class FailedCode {
     /** The name of the violation for a lock cycle among the threads of a node. */
     public static final String DEADLOCK = "deadlock";
 
+    /** The name of the violation for a Byzantine behaviour that does what no adversary can. */
+    @Internal
+    public static final String BEHAVIOUR = "behaviour-failed";
+
     private static final List<String> HOST_PACKAGES = List.of(
             "dev.lockstep.application.",
             "dev.lockstep.byzantine.",
@@ -57,7 +61,10 @@ public final class FailedCode {
      * property was violated.
      */
     public static boolean isNamed(String invariant) {
-        return invariant.equals(NODE) || invariant.equals(OBSERVER) || invariant.equals(DEADLOCK);
+        return invariant.equals(NODE)
+                || invariant.equals(OBSERVER)
+                || invariant.equals(DEADLOCK)
+                || invariant.equals(BEHAVIOUR);
     }
 
     /**
@@ -121,12 +128,14 @@ public final class FailedCode {
      */
     @Internal
     public static boolean isCrash(Throwable failure) {
-        return isViolation(failure) && !isDeadlock(failure);
+        return isViolation(failure) && !isComplete(failure);
     }
 
-    private static boolean isDeadlock(Throwable failure) {
+    /** Returns whether a node threw a violation that already says what is wrong, and is no exception of its own code. */
+    private static boolean isComplete(Throwable failure) {
         return failure instanceof InvariantViolation violation
-                && violation.invariant().equals(DEADLOCK);
+                && (violation.invariant().equals(DEADLOCK)
+                        || violation.invariant().equals(BEHAVIOUR));
     }
 
     private static <T extends Throwable> @Nullable T causeOfType(Throwable failure, Class<T> type) {
@@ -152,9 +161,9 @@ public final class FailedCode {
     /** Returns the violation for a failed node with the given name, such as {@code client 3}. */
     @Internal
     public static InvariantViolation ofNode(int node, String name, String activity, Throwable failure) {
-        if (isDeadlock(failure)) {
-            InvariantViolation deadlock = (InvariantViolation) failure;
-            return deadlock.facts().nodes().isEmpty() ? deadlock.nodes(node) : deadlock;
+        if (isComplete(failure)) {
+            InvariantViolation violation = (InvariantViolation) failure;
+            return violation.facts().nodes().isEmpty() ? violation.nodes(node) : violation;
         }
         String subject = name + ", " + activity + ",";
         if (failure instanceof ProcessExit exit) {
@@ -171,6 +180,19 @@ public final class FailedCode {
                     .nodes(node);
         }
         return thrown(NODE, subject, failure).nodes(node);
+    }
+
+    /** Returns the violation for a behaviour that is sending a signed value of another node which it has never seen. */
+    @Internal
+    public static InvariantViolation ofForgery(int node, String behaviour, Object forgery, int signer) {
+        return new InvariantViolation(
+                        BEHAVIOUR,
+                        "the behaviour " + behaviour + " of node " + node + " forged the signature of node " + signer
+                                + " in a " + forgery.getClass().getSimpleName()
+                                + location(new Throwable().getStackTrace())
+                                + ". This is an error of the behaviour, not of the protocol: it may use only signed values that it has seen, or sign them itself")
+                .ruleAt("forgery-by-" + behaviour, "")
+                .nodes(node);
     }
 
     /** Returns the violation for a node that completed an operation or an administrative action that was not outstanding. */

@@ -59,7 +59,9 @@ public enum RuntimeFeature {
     /** Nodes of {@code rumor} and {@code broadcast} forget old items, and ignore those that are older still. */
     BOUNDED_DEDUPLICATION(5),
     /** A guest's JDK hides the machine and its own substitutes, and varies what the JDK leaves unspecified. */
-    COMPLETE_JDK(5);
+    COMPLETE_JDK(5),
+    /** Every Byzantine behaviour obeys the protocol's message schema, and mutations preserve type arguments. */
+    SIGNATURE_RULE(5);
 
     private final int firstRevision;
 

@@ -223,7 +223,7 @@ final class CompromisesTest {
                 .hasMessage("behaviour=shout must be registered only once");
         assertThatThrownBy(() -> new Behaviours(List.of()).named("lie"))
                 .hasMessage(
-                        "behaviour=lie must be one of: silent, replay, twins, outdated, medley, forged-values, structural");
+                        "behaviour=lie must be one of: silent, replay, twins, outdated, medley, forged-values, structural, equivocation");
     }
 
     private void hear(String text, int from) {

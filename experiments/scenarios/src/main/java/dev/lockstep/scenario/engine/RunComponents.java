@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Adversary;
@@ -124,7 +125,8 @@ final class RunComponents implements CheckedRun {
         this.roles = deployment.roles();
         this.succession = new PreviousRoles(roles);
         this.roleTimeline = new RoleTimeline(roles);
-        this.adversary = Adversary.of(deployment.behaviours(), cluster);
+        this.adversary = Adversary.of(
+                new Behaviours(deployment.behaviours(), deployment.survivedByzantine() > 0), cluster, seed);
         this.plan = RunPlan.of(scenario, seed);
         this.interceptors = isStepped ? new NodeInterceptors(cluster) : new NodeInterceptors(plan.faults(), cluster);
         this.workload = new WorkloadDriver(

@@ -44,7 +44,7 @@ public final class ProtocolTypes {
     private static final List<String> WRAPPERS = List.of(
             ProtocolCode.name(QuorumRpc.Request.class),
             ProtocolCode.name(QuorumRpc.Reply.class),
-            "dev/lockstep/byzantine/TwinNode$ToSecond");
+            "dev/lockstep/byzantine/ToSecond");
 
     /** The name prefixes of JDK classes whose instances a node may store without mentioning the class. */
     private static final List<String> JDK_VALUES = List.of(
