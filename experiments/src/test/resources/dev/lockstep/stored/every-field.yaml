@@ -82,6 +82,7 @@ link-faults:
     - degrade: {at: 2s, lasts: 1s, from: [1], to: [2], delay: {empirical: {samples: [1ms, 3ms]}}}
     - dropMessages: {type: AppendEntries, at: 3s, lasts: 100ms, from: [0], to: [2]}
     - delayMessages: {type: AppendEntries, at: 3s, lasts: 1s, from: [2], to: [0], delay: {mixture: [{weight: 1, of: 1ms}, {weight: 2, of: 5ms}]}}
+    - roundPartitions: {at: 4s, lasts: 100ms, nodes: [0, 1, 2]}
     - trigger: {when: EMIT, type: LeaderElected, nodes: [0, 1], lasts: 3s, inject: [isolate: {node: self, lasts: 100ms}]}
     - heal: {at: 5s}
   checks: {undecided: REPORT, nodeFailures: VIOLATION, liveness: {within: 20s}, synchronousHop: 1s}

@@ -104,6 +104,11 @@ public abstract class FaultHandler<F extends Fault> {
         return null;
     }
 
+    /** Returns the links of one group that cannot count towards the quorum from which progress is owed, or null. */
+    public @Nullable LinkSet unusable(F fault, Cluster group) {
+        return cut(fault, group);
+    }
+
     /** Returns how the fault slows its nodes, or null if this kind does not. */
     public @Nullable Slowdown slowdown(F fault) {
         return null;

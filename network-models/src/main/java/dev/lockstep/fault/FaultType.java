@@ -69,6 +69,7 @@ public enum FaultType {
     DEGRADE(new LinkHandlers.Degrade(), DEGRADATION, LINKS, UP, End.WINDOW, NONE, MUTATED, PROCESSES),
     DROP_MESSAGES(new LinkHandlers.DropMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
     DELAY_MESSAGES(new LinkHandlers.DelayMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
+    ROUND_PARTITIONS(new LinkHandlers.RoundPartitions(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
     TRIGGER(new TriggerHandler(), OTHER, PLAN, UP, End.WINDOW, NONE, MUTATED, SIMULATOR),
     HEAL(new HealHandler(), OTHER, PLAN, UP, End.INSTANT, NONE, GENERATED, PROCESSES),
     ROLLING_RESTART(new HealthGatedRestart.Handler(), OTHER, PLAN, UP, End.WINDOW, NONE, NEVER, PROCESSES);
@@ -85,7 +86,7 @@ public enum FaultType {
         CUTS,
         /** Links carry all types of messages late or unreliably. */
         DEGRADATION,
-        /** Links drop or delay one type of message. */
+        /** Links drop or delay messages that are selected by type or by round. */
         FILTERS,
         /** A node deviates from its protocol. */
         ATTACKS,

@@ -179,6 +179,11 @@ public final class Faults {
         return new LinkFault.DelayMessages(type, at, null, List.of(), List.of(), extra, 1);
     }
 
+    /** Splits all replicas into two sides that change with each round of the protocol. */
+    public LinkFault.RoundPartitions roundPartitions() {
+        return new LinkFault.RoundPartitions(at, null, List.of());
+    }
+
     /** Slows CPU work tenfold on {@code count} replicas, chosen by the seed. */
     public Fault.Overload overload(int count, Duration lasts) {
         return new Fault.Overload(at, lasts, count, List.of(), OVERLOAD_CPU_FACTOR, 1);
@@ -464,6 +469,11 @@ public final class Faults {
         /** Like {@link #dropTo(int...)}, by role or id. */
         public LinkFault.OneWay dropTo(String... roles) {
             return new LinkFault.OneWay(at, null, nodes, targets(roles));
+        }
+
+        /** Splits these nodes into two sides that change with each round of the protocol. */
+        public LinkFault.RoundPartitions roundPartitions() {
+            return new LinkFault.RoundPartitions(at, null, nodes);
         }
 
         /** Slows CPU work tenfold on these nodes. */

@@ -18,7 +18,8 @@ public sealed interface LinkFault extends Fault
                 LinkFault.OneWay,
                 LinkFault.Degrade,
                 LinkFault.DropMessages,
-                LinkFault.DelayMessages {
+                LinkFault.DelayMessages,
+                LinkFault.RoundPartitions {
 
     /** Returns the duration, or null if the fault lasts until healed. */
     @Nullable
@@ -374,6 +375,42 @@ public sealed interface LinkFault extends Fault
         @Override
         public DelayMessages aimed(UnaryOperator<NodeTarget> aim) {
             return new DelayMessages(type, at, lasts, each(from, aim), each(to, aim), delay, share);
+        }
+    }
+
+    /**
+     * Splits nodes into two sides that change with each round of the protocol, and drops the messages between the sides
+     * (Bano et al., "Twins: BFT systems made robust", 2020). The sides depend on the seed of the run and on fields of the
+     * message such as {@code view}, {@code round} or {@code height}. An in-order link does not retransmit a dropped message.
+     *
+     * @param at the start time
+     * @param lasts the duration, or null to last until healed
+     * @param nodes the nodes to split; if empty, all replicas. The others stay connected to every node
+     */
+    record RoundPartitions(
+            Duration at,
+            @Nullable Duration lasts,
+            @Default("[]") List<NodeTarget> nodes) implements LinkFault {
+
+        public RoundPartitions {
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("lasts", lasts);
+            nodes = List.copyOf(nodes);
+        }
+
+        /** Returns a copy that ends after {@code time}. */
+        public RoundPartitions lasting(Duration time) {
+            return new RoundPartitions(at, time, nodes);
+        }
+
+        @Override
+        public List<NodeTarget> targets() {
+            return nodes;
+        }
+
+        @Override
+        public RoundPartitions aimed(UnaryOperator<NodeTarget> aim) {
+            return new RoundPartitions(at, lasts, each(nodes, aim));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -439,6 +440,83 @@ final class LinkHandlers {
             return new FaultText.Details()
                     .add("by ", FaultText.delay(fault.delay()))
                     .add("share ", fault.share(), 1);
+        }
+    }
+
+    static final class RoundPartitions extends FaultHandler<LinkFault.RoundPartitions> {
+
+        RoundPartitions() {
+            super(LinkFault.RoundPartitions.class);
+        }
+
+        @Override
+        Injection inject(LinkFault.RoundPartitions fault, ActiveFault window, FaultInjector injector) {
+            LinkSet links = cut(fault, injector.cluster());
+            return injector.enforce(
+                            LinkRule.Filter.byRound(links),
+                            "no message crossed between its sides, other than segments of sockets")
+                    .unless(links.isEmpty(), "it cuts no link: it needs at least two nodes");
+        }
+
+        @Override
+        String text(LinkFault.RoundPartitions fault) {
+            return "round partitions" + (fault.nodes().isEmpty() ? "" : " of " + names(fault.nodes())) + window(fault);
+        }
+
+        @Override
+        public String began(LinkFault.RoundPartitions fault, Cluster cluster) {
+            return "each round has its own partition of "
+                    + (fault.nodes().isEmpty() ? "the replicas" : subjectList(fault.nodes(), cluster))
+                    + lasting(fault);
+        }
+
+        @Override
+        public String ended(LinkFault.RoundPartitions fault, Cluster cluster) {
+            return "the partitions of rounds end";
+        }
+
+        /** Returns the links that any round may cut. */
+        @Override
+        public LinkSet cut(LinkFault.RoundPartitions fault, Cluster cluster) {
+            return among(fault.nodes().isEmpty() ? replicasExcept(List.of(), cluster) : ids(fault.nodes()), cluster);
+        }
+
+        /** A round in which no side is a quorum may last as long as the fault, even if unlisted replicas hear both sides. */
+        @Override
+        public LinkSet unusable(LinkFault.RoundPartitions fault, Cluster cluster) {
+            List<Integer> nodes = new ArrayList<>(ids(fault.nodes()));
+            nodes.addAll(replicasExcept(nodes, cluster));
+            return among(nodes, cluster);
+        }
+
+        @Override
+        List<NodeTarget> subjects(LinkFault.RoundPartitions fault) {
+            return List.of();
+        }
+
+        /** Returns the isolation of each node, and the fault without each node. */
+        @Override
+        public Stream<Fault> simpler(LinkFault.RoundPartitions fault) {
+            return Stream.concat(
+                    isolations(fault),
+                    fault.nodes().stream().flatMap(spared -> restrict(fault, node -> !node.equals(spared)).stream()));
+        }
+
+        @Override
+        public long shapeComplexity(LinkFault.RoundPartitions fault) {
+            return 1L + fault.nodes().size();
+        }
+
+        @Override
+        public Optional<Fault> restrict(LinkFault.RoundPartitions fault, Predicate<NodeTarget> remains) {
+            List<NodeTarget> left = fault.nodes().stream().filter(remains).toList();
+            return left.size() < 2 && !fault.nodes().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new LinkFault.RoundPartitions(fault.at(), fault.lasts(), left));
+        }
+
+        private static LinkSet among(List<Integer> nodes, Cluster cluster) {
+            return LinkSet.across(cluster.size(), nodes.stream().map(List::of).toList());
         }
     }
 

@@ -27,6 +27,8 @@ public final class TargetLists {
                     : Optional.of(new LinkFault.Partition(partition.at(), partition.lasts(), sides));
         } else if (fault instanceof Fault.Overload overload) {
             return with(fault, "nodes", overload.nodes(), change);
+        } else if (fault instanceof LinkFault.RoundPartitions rounds) {
+            return with(fault, "nodes", rounds.nodes(), change);
         } else if (fault instanceof NodeFault.Byzantine byzantine) {
             return with(fault, "victims", byzantine.victims(), change);
         } else if (fault instanceof NodeFault.ResetConnection reset) {

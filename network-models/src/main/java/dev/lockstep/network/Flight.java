@@ -1,7 +1,9 @@
 package dev.lockstep.network;
 
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.Message;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,8 @@ final class Flight {
     private boolean duplicated;
     private long copyDelayNanos;
     private double lossProbability;
+    private @Nullable Message partitioned;
+    private long partition;
 
     Flight(Transmission first) {
         this.transmission = first;
@@ -95,6 +99,16 @@ final class Flight {
     /** Returns the combined probability of the calls of {@link #isHit} for this transmission. */
     double lossProbability() {
         return lossProbability;
+    }
+
+    /** Returns the partition of a message's round, which is computed once for the copies of a broadcast. */
+    @SuppressWarnings("ReferenceEquality")
+    long partitionOf(Message message, RoundSchedule rounds) {
+        if (message != partitioned) {
+            partitioned = message;
+            partition = rounds.partitionOf(message);
+        }
+        return partition;
     }
 
     void delay(long nanos) {

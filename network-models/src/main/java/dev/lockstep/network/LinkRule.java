@@ -15,11 +15,11 @@ public sealed interface LinkRule {
     record Block(LinkSet links) implements LinkRule {}
 
     /**
-     * Drops or delays messages of one type before they enter their link. An in-order link therefore does not retransmit
+     * Drops or delays selected messages before they enter their link. An in-order link therefore does not retransmit
      * a dropped message, and later messages wait for a delayed one.
      *
      * @param identity keys the rule's random numbers, so that they are independent of those of other rules
-     * @param type the message type, as returned by {@link dev.lockstep.node.Message#kindName}
+     * @param type the message type, as returned by {@link dev.lockstep.node.Message#kindName}; null to select {@link #byRound}
      * @param share the probability that a message of the type is affected
      * @param delay the delay added to each affected message; null to drop the message
      */
@@ -27,9 +27,15 @@ public sealed interface LinkRule {
     record Filter(
             LinkSet links,
             long identity,
-            String type,
+            @Nullable String type,
             double share,
-            @Nullable DurationDistribution delay) implements LinkRule {}
+            @Nullable DurationDistribution delay) implements LinkRule {
+
+        /** Returns a rule that drops the messages between the sides of the run's {@link dev.lockstep.byzantine.RoundSchedule}. */
+        public static Filter byRound(LinkSet links) {
+            return new Filter(links, 0, null, 1, null);
+        }
+    }
 
     /**
      * Adds impairments to those of the network's configuration. The extra delays of duplicated and reordered messages

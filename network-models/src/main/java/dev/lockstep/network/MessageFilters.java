@@ -1,9 +1,12 @@
 package dev.lockstep.network;
 
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.LookupOnly;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
@@ -12,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active rules that drop or delay messages of one type. Their delays add up, and each rule uses independent random
+ * The active rules that drop or delay messages by type or by round. Their delays add up, and each rule uses independent random
  * numbers.
  */
 @LookupOnly("rules are found by message type")
@@ -23,30 +26,35 @@ final class MessageFilters {
 
     private final int nodes;
     private final Map<String, RuleIndex<Active>> byType = new HashMap<>();
+    private final RuleIndex<Active> byRound;
+    private final RoundSchedule rounds;
 
     private record Active(
             LinkRule.Filter rule,
             ActiveRule activation,
             @Nullable Distribution delayNanos) {}
 
-    MessageFilters(int nodes) {
+    MessageFilters(int nodes, long seed) {
         this.nodes = nodes;
+        this.byRound = new RuleIndex<>(nodes);
+        this.rounds = new RoundSchedule(seed);
     }
 
     void add(LinkRule.Filter rule, ActiveRule activation) {
         DurationDistribution delay = rule.delay();
-        ofType(rule).add(activation, new Active(rule, activation, delay == null ? null : delay.nanos()));
+        indexOf(rule).add(activation, new Active(rule, activation, delay == null ? null : delay.nanos()));
     }
 
     void remove(LinkRule.Filter rule, ActiveRule activation) {
-        ofType(rule).remove(activation);
+        indexOf(rule).remove(activation);
     }
 
-    private RuleIndex<Active> ofType(LinkRule.Filter rule) {
-        return byType.computeIfAbsent(rule.type(), type -> new RuleIndex<>(nodes));
+    private RuleIndex<Active> indexOf(LinkRule.Filter rule) {
+        return rule.type() == null ? byRound : byType.computeIfAbsent(rule.type(), type -> new RuleIndex<>(nodes));
     }
 
-    void pass(Flight flight, String type) {
+    void pass(Flight flight, Message message, String type) {
+        splitByRound(flight, message);
         RuleIndex<Active> active = byType.get(type);
         if (active == null) {
             return;
@@ -55,6 +63,19 @@ final class MessageFilters {
         while (position != RuleIndex.NONE && flight.dropped() == null) {
             apply(active.get(position), flight);
             position = active.next(flight, position);
+        }
+    }
+
+    /** All rules have the same sides, so the oldest decides. A stream would never recover from a missing segment. */
+    private void splitByRound(Flight flight, Message message) {
+        int position = byRound.first(flight);
+        if (position == RuleIndex.NONE || flight.dropped() != null || message instanceof SocketMessage) {
+            return;
+        }
+        long partition = flight.partitionOf(message, rounds);
+        if (RoundSchedule.sideOf(partition, flight.from()) != RoundSchedule.sideOf(partition, flight.to())) {
+            byRound.get(position).activation.markApplied();
+            flight.drop(DropReason.PARTITION);
         }
     }
 

@@ -102,7 +102,7 @@ public final class ModeledNetwork implements Network {
         this.nics = bandwidth == null ? null : new NicQueues(bandwidth, cluster, hasBackpressure);
         this.blocks = new BlockStage(cluster.size());
         this.degradations = new DegradationsStage(config, cluster.size());
-        this.filters = new MessageFilters(cluster.size());
+        this.filters = new MessageFilters(cluster.size(), seed);
         LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
         this.regionLinks = RegionLinks.of(config.topology(), cluster);
         this.downstream = nics == null && regionLinks == null
@@ -450,7 +450,7 @@ public final class ModeledNetwork implements Network {
             if (message != null) {
                 String type = message.kindName();
                 types.add(type, message);
-                filters.pass(current, type);
+                filters.pass(current, message, type);
             }
         }
 

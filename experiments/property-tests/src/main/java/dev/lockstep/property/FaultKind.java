@@ -19,7 +19,8 @@ public enum FaultKind {
     DEGRADE,
     /**
      * Every other fault that exploration generates for the protocol, such as stops, stalls, disk faults, Byzantine replicas and
-     * triggers. Triggers inject only the listed kinds. Faults for one message type also require {@link #DEGRADE}.
+     * triggers. Triggers inject only the listed kinds. Faults for one message type also require {@link #DEGRADE},
+     * and partitions by round both that and {@link #PARTITION}.
      */
     OTHER;
 

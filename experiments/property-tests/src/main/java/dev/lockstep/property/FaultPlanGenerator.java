@@ -40,7 +40,9 @@ record FaultPlanGenerator(int faults, List<FaultKind> kinds, Duration healBy, Fa
     private boolean allows(FaultType type) {
         // a property without DEGRADE may assume that links are reliable and timely
         boolean degradesLinks = type.category() == FaultType.Category.FILTERS;
-        return kinds.contains(FaultKind.of(type)) && (!degradesLinks || kinds.contains(FaultKind.DEGRADE));
+        return kinds.contains(FaultKind.of(type))
+                && (type != FaultType.ROUND_PARTITIONS || kinds.contains(FaultKind.PARTITION))
+                && (!degradesLinks || kinds.contains(FaultKind.DEGRADE));
     }
 
     /** Generates a plan within the fault model of the given fault-free scenario. */

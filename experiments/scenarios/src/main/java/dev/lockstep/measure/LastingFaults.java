@@ -110,17 +110,19 @@ final class LastingFaults {
     private void applyToLinks(Fault fault, boolean isPermanent, GroupHealth health) {
         boolean cutsAll = FaultType.of(fault).category() == FaultType.Category.CUTS;
         LinkSet cut = null;
-        if (cutsAll || FaultType.of(fault) == FaultType.DROP_MESSAGES) {
+        if (cutsAll
+                || FaultType.of(fault) == FaultType.DROP_MESSAGES
+                || FaultType.of(fault) == FaultType.ROUND_PARTITIONS) {
             Optional<Fault> part = withinGroup(fault);
             if (part.isEmpty()) {
                 return;
             }
-            cut = FaultType.handler(part.get()).cut(part.get(), group);
+            cut = FaultType.handler(part.get()).unusable(part.get(), group);
         }
         TargetLists.Ends ends = TargetLists.Ends.of(fault);
         BitSet senders = namedOrAll(ends.from());
         BitSet receivers = namedOrAll(ends.to());
-        // links that drop one type of message still carry the others
+        // links that drop selected messages still carry the others
         boolean isSevered = cutsAll && isPermanent;
         int[] all = receivers.stream().toArray();
         int[] replicas = receivers.get(0, group.replicas()).stream().toArray();

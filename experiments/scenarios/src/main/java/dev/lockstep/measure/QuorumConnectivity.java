@@ -137,7 +137,7 @@ public final class QuorumConnectivity {
         if (FaultType.of(fault).nodeState() != FaultType.NodeState.UP) {
             return new Down(FaultType.subjects(fault));
         }
-        LinkSet cut = FaultType.handler(fault).cut(fault, group);
+        LinkSet cut = FaultType.handler(fault).unusable(fault, group);
         return cut == null ? null : new Cut(cut);
     }
 

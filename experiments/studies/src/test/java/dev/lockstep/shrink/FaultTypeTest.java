@@ -80,6 +80,7 @@ class FaultTypeTest {
             case DEGRADE -> "degrade: {at: 317ms, lasts: 213ms, delay: 7ms, loss: 0.13}";
             case DROP_MESSAGES -> "dropMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, to: [1], share: 0.73}";
             case DELAY_MESSAGES -> "delayMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, delay: 7ms}";
+            case ROUND_PARTITIONS -> "roundPartitions: {at: 317ms, lasts: 213ms, nodes: [leader, 1, 2, 3]}";
             case TRIGGER ->
                 "trigger: {when: SEND, nodes: [leader], at: 317ms, lasts: 213ms, nth: 3,"
                         + " inject: [pause: {node: self, at: 0s, lasts: 113ms}]}";

@@ -100,6 +100,8 @@ record FaultAdapter(
     private Stream<Fault> moved(Fault fault, NodeTarget node, Duration lasts) {
         if (fault instanceof LinkFault.Partition) {
             return Stream.of(partition(node, fault.at(), lasts));
+        } else if (fault instanceof LinkFault.RoundPartitions) {
+            return FaultType.handler(fault).restrict(fault, listed -> allowed.mayTarget(listed, List.of())).stream();
         } else if (fault instanceof NodeFault || fault instanceof LinkFault.Isolate) {
             return isClient(node) ? Stream.empty() : Stream.of((Fault) RecordCopy.with((Record) fault, "node", node));
         }

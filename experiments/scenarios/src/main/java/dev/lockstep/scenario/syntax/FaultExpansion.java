@@ -274,9 +274,12 @@ public final class FaultExpansion {
         String field = given.isEmpty() ? (isByMachine ? "machines" : NODES) : given.get(0);
         JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
         fields.remove(kind.selectors());
-        if (kind.type() == Fault.Overload.class || kind.type() == Trigger.class) {
+        if (kind.type() == Fault.Overload.class
+                || kind.type() == Trigger.class
+                || kind.type() == LinkFault.RoundPartitions.class) {
+            boolean isUnlisted = given.isEmpty() && !scoped.hasGroup();
             return FaultPlan.of(bind(
-                    kind, given.isEmpty() ? fields : fields.set(NODES, toTree(scoped.read(field, value, false)))));
+                    kind, isUnlisted ? fields : fields.set(NODES, toTree(scoped.read(field, value, false)))));
         }
         boolean isolates = kind.type() == LinkFault.Isolate.class;
         List<NodeTarget> nodes = scoped.readDistinct(field, value, isolates);

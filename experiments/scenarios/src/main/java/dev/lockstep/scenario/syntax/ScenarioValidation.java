@@ -54,6 +54,7 @@ public final class ScenarioValidation {
         FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
         checkHealthIsKnown(scenario, deployment);
+        checkRoundsAreVisible(scenario, deployment);
         checkRandomFaults(scenario, deployment);
         if (scenario.faultModel() != null) {
             new AllowedFaults(scenario).validate();
@@ -97,6 +98,15 @@ public final class ScenarioValidation {
             throw new IllegalArgumentException(
                     "rollingRestart.healthTimeout must not be set with protocol=" + scenario.protocol()
                             + ": its replicas do not emit ReplicaEvent.Applied, so it is unknown when one has caught up; use gap instead");
+        }
+    }
+
+    private static void checkRoundsAreVisible(Scenario scenario, Deployment<?> deployment) {
+        if (deployment.capabilities().hasOpaqueMessages()
+                && scenario.faults().flattened().anyMatch(fault -> FaultType.of(fault) == FaultType.ROUND_PARTITIONS)) {
+            throw new IllegalArgumentException(
+                    "faults must not contain roundPartitions with protocol=" + scenario.protocol()
+                            + ": its messages are segments of sockets, which show no round; use partition instead");
         }
     }
 

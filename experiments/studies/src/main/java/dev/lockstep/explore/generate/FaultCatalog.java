@@ -327,6 +327,17 @@ public final class FaultCatalog {
                         row.many("", FREQUENT, concat(links(), all), slot -> SlotFaults.ofOneType(slot, true)));
             case DELAY_MESSAGES ->
                 List.of(row.many("", FREQUENT, concat(links(), all), slot -> SlotFaults.ofOneType(slot, false)));
+            case ROUND_PARTITIONS ->
+                when(
+                        deployment.survivedByzantine() > 0
+                                && !usesSockets
+                                && all.get(0).nodes().size() > 1,
+                        row.one(
+                                "",
+                                COMMON,
+                                wholeCluster(),
+                                slot -> new LinkFault.RoundPartitions(
+                                        slot.at(), slot.lasts(), all.get(0).nodes())));
             case TRIGGER -> List.of(row.many("", 3 * FREQUENT, wholeCluster(), this::trigger));
             case HEAL, ROLLING_RESTART -> List.of();
         };

@@ -100,7 +100,7 @@ public record FaultVariant(
             return false;
         }
         return switch (type) {
-            case REBOOT, OVERLOAD, SLOW_THREADS, CLOCK -> false;
+            case REBOOT, OVERLOAD, SLOW_THREADS, CLOCK, ROUND_PARTITIONS -> false;
             case BYZANTINE -> budget == Budget.FAULTY_REPLICA;
             default -> budget != Budget.FAULTY_REPLICA;
         };
