@@ -453,19 +453,19 @@ public final class FaultCatalog {
         }
         Behaviours behaviours = new Behaviours(deployment.behaviours());
         List<FaultVariant> variants = new ArrayList<>();
-        for (ByzantineBehaviour behaviour :
-                concat(behaviours.generated(), List.of(behaviours.named(StructuralMutation.NAME)))) {
+        for (ByzantineBehaviour behaviour : behaviours.all()) {
             boolean isStructural = behaviour.name().equals(StructuralMutation.NAME);
+            boolean isGeneral = isStructural || behaviour.name().equals(Behaviours.EQUIVOCATION);
             Function<Slot, Fault> generator = slot -> new NodeFault.Byzantine(
                     slot.node(),
                     slot.at(),
                     slot.lasts(),
                     behaviour.name(),
-                    isStructural || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
+                    isGeneral || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
                     slot.peers());
             if (!behaviour.isForClients()) {
-                // structural mutation stands for all the attacks that the protocol does not list
-                int weight = isStructural ? behaviours.generated().size() : RARE;
+                // these two stand for all the attacks that the protocol does not list
+                int weight = isStructural ? behaviours.generated().size() : isGeneral ? COMMON : RARE;
                 variants.add(
                         row.one(behaviour.name(), weight, links(), generator).using(Budget.FAULTY_REPLICA));
             } else if (cluster.clients() > 1) {
