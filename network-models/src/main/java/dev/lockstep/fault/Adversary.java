@@ -2,6 +2,7 @@ package dev.lockstep.fault;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.Compromises;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
@@ -17,12 +18,12 @@ public record Adversary(Behaviours behaviours, Compromises compromises) {
 
     /** Returns an adversary with the given protocol behaviours in addition to the protocol-independent ones. */
     public static Adversary of(List<ByzantineBehaviour> ofProtocol, Cluster cluster) {
-        return of(new Behaviours(ofProtocol), cluster, 0);
+        return new Adversary(new Behaviours(ofProtocol), new Compromises(cluster));
     }
 
     /** Returns the adversary of a run, which holds the protocol's behaviours to its schema. */
     @Internal
-    public static Adversary of(Behaviours behaviours, Cluster cluster, long seed) {
-        return new Adversary(behaviours, new Compromises(cluster, behaviours, seed));
+    public static Adversary of(Behaviours behaviours, Cluster cluster, RoundSchedule schedule) {
+        return new Adversary(behaviours, new Compromises(cluster, behaviours, schedule));
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.byzantine.Misbehaviour;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ContentHash;
@@ -16,6 +17,10 @@ final class ByzantineEffects {
     ByzantineEffects(Host host, Adversary adversary) {
         this.host = host;
         this.adversary = adversary;
+    }
+
+    RoundSchedule schedule() {
+        return adversary.compromises().schedule();
     }
 
     /** Begins a fault whose window is already open. */

@@ -453,7 +453,7 @@ final class LinkHandlers {
         Injection inject(LinkFault.RoundPartitions fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = cut(fault, injector.cluster());
             return injector.enforce(
-                            LinkRule.Filter.byRound(links),
+                            LinkRule.Filter.byRound(links, injector.byzantine().schedule()),
                             "no message crossed between its sides, other than segments of sockets")
                     .unless(links.isEmpty(), "it cuts no link: it needs at least two nodes");
         }

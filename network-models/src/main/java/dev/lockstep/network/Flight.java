@@ -26,7 +26,8 @@ final class Flight {
     private long copyDelayNanos;
     private double lossProbability;
     private @Nullable Message partitioned;
-    private long partition;
+    private long partitionedNanos;
+    private RoundSchedule.@Nullable Partition partition;
 
     Flight(Transmission first) {
         this.transmission = first;
@@ -103,10 +104,11 @@ final class Flight {
 
     /** Returns the partition of a message's round, which is computed once for the copies of a broadcast. */
     @SuppressWarnings("ReferenceEquality")
-    long partitionOf(Message message, RoundSchedule rounds) {
-        if (message != partitioned) {
+    RoundSchedule.Partition partitionOf(Message message, RoundSchedule rounds) {
+        if (partition == null || message != partitioned || submittedNanos() != partitionedNanos) {
+            partitionedNanos = submittedNanos();
             partitioned = message;
-            partition = rounds.partitionOf(message);
+            partition = rounds.partitionOf(message, partitionedNanos);
         }
         return partition;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.node.Internal;
@@ -22,6 +23,7 @@ public sealed interface LinkRule {
      * @param type the message type, as returned by {@link dev.lockstep.node.Message#kindName}; null to select {@link #byRound}
      * @param share the probability that a message of the type is affected
      * @param delay the delay added to each affected message; null to drop the message
+     * @param rounds the schedule of a rule without a type
      */
     @Internal
     record Filter(
@@ -29,11 +31,18 @@ public sealed interface LinkRule {
             long identity,
             @Nullable String type,
             double share,
-            @Nullable DurationDistribution delay) implements LinkRule {
+            @Nullable DurationDistribution delay,
+            @Nullable RoundSchedule rounds)
+            implements LinkRule {
 
-        /** Returns a rule that drops the messages between the sides of the run's {@link dev.lockstep.byzantine.RoundSchedule}. */
-        public static Filter byRound(LinkSet links) {
-            return new Filter(links, 0, null, 1, null);
+        /** Creates a rule for the messages of one type. */
+        public Filter(LinkSet links, long identity, String type, double share, @Nullable DurationDistribution delay) {
+            this(links, identity, type, share, delay, null);
+        }
+
+        /** Returns a rule that drops the messages that the schedule's partitions do not deliver. */
+        public static Filter byRound(LinkSet links, RoundSchedule rounds) {
+            return new Filter(links, 0, null, 1, null, rounds);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.network;
 
-import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.node.ContentHash;
@@ -12,6 +11,7 @@ import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +27,15 @@ final class MessageFilters {
     private final int nodes;
     private final Map<String, RuleIndex<Active>> byType = new HashMap<>();
     private final RuleIndex<Active> byRound;
-    private final RoundSchedule rounds;
 
     private record Active(
             LinkRule.Filter rule,
             ActiveRule activation,
             @Nullable Distribution delayNanos) {}
 
-    MessageFilters(int nodes, long seed) {
+    MessageFilters(int nodes) {
         this.nodes = nodes;
         this.byRound = new RuleIndex<>(nodes);
-        this.rounds = new RoundSchedule(seed);
     }
 
     void add(LinkRule.Filter rule, ActiveRule activation) {
@@ -72,9 +70,10 @@ final class MessageFilters {
         if (position == RuleIndex.NONE || flight.dropped() != null || message instanceof SocketMessage) {
             return;
         }
-        long partition = flight.partitionOf(message, rounds);
-        if (RoundSchedule.sideOf(partition, flight.from()) != RoundSchedule.sideOf(partition, flight.to())) {
-            byRound.get(position).activation.markApplied();
+        Active filter = byRound.get(position);
+        if (!flight.partitionOf(message, Objects.requireNonNull(filter.rule.rounds()))
+                .connects(flight.from(), flight.to())) {
+            filter.activation.markApplied();
             flight.drop(DropReason.PARTITION);
         }
     }

@@ -102,7 +102,7 @@ public final class ModeledNetwork implements Network {
         this.nics = bandwidth == null ? null : new NicQueues(bandwidth, cluster, hasBackpressure);
         this.blocks = new BlockStage(cluster.size());
         this.degradations = new DegradationsStage(config, cluster.size());
-        this.filters = new MessageFilters(cluster.size(), seed);
+        this.filters = new MessageFilters(cluster.size());
         LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
         this.regionLinks = RegionLinks.of(config.topology(), cluster);
         this.downstream = nics == null && regionLinks == null

@@ -4,6 +4,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.TimeUnits;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +24,18 @@ public final class Compromises {
 
     /** Creates a tracker in which all nodes are correct. */
     public Compromises(Cluster cluster) {
-        this(cluster, new Behaviours(List.of()), 0);
+        this(
+                cluster,
+                new Behaviours(List.of()),
+                new RoundSchedule(0, TimeUnits.ONE_SECOND_NANOS, TimeUnits.ONE_SECOND_NANOS));
     }
 
-    /** Creates the tracker for a run with these behaviours and this seed. */
+    /** Creates the tracker for a run with these behaviours. */
     @Internal
-    public Compromises(Cluster cluster, Behaviours behaviours, long seed) {
+    public Compromises(Cluster cluster, Behaviours behaviours, RoundSchedule schedule) {
         this.cluster = cluster;
         this.behaviours = behaviours;
-        this.schedule = new RoundSchedule(seed);
+        this.schedule = schedule;
         this.states = Stream.generate(State::new).limit(cluster.size()).toArray(State[]::new);
     }
 
@@ -106,9 +110,9 @@ public final class Compromises {
         }
     }
 
-    void reportVariant(int node, int to, Message original, Message variant) {
-        if (listener != null) {
-            listener.altered(node, Behaviours.EQUIVOCATION, to, original, List.of(variant));
+    void reportVariants(int node, int to, Message original, List<Message> sent) {
+        if (listener != null && to != node && !sent.equals(List.of(original))) {
+            listener.altered(node, Behaviours.EQUIVOCATION, to, original, sent);
         }
     }
 
@@ -120,7 +124,9 @@ public final class Compromises {
         return behaviours;
     }
 
-    RoundSchedule schedule() {
+    /** Returns the partitions that twins follow, and that the network can enforce. */
+    @Internal
+    public RoundSchedule schedule() {
         return schedule;
     }
 

@@ -1,5 +1,8 @@
 package dev.lockstep.byzantine;
 
+import static dev.lockstep.byzantine.RoundSchedule.NO_TWIN;
+
+import dev.lockstep.byzantine.RoundSchedule.Partition;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Message;
@@ -9,12 +12,13 @@ import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Twins whose partition changes with every round, by the {@link RoundSchedule}. They receive different client requests, so
- * their proposals conflict. In some rounds a peer receives from only one of them, and in others from both, first from the
- * one on its side. With a schema, the second instance also sends {@link Variants} of its messages, and acts on them as its own.
+ * Twins that follow the {@link RoundSchedule}. They receive different client requests, so their proposals conflict. In
+ * some rounds a peer receives from only one of them, and in others from both, first from the one on its side. With a
+ * schema, the second instance also sends {@link Variants} of its messages, and acts on them as its own.
  */
 final class Equivocation extends TwinBehaviour {
 
@@ -44,18 +48,21 @@ final class Equivocation extends TwinBehaviour {
 
     private static final class Router implements TwinRouter {
 
-        // Each fault has one of these probabilities. One fixed mixture would rarely repeat a choice for many rounds.
-        private static final double[] SENDS_BOTH = {0.1, 0.5, 0.9};
-        private static final double[] SPLITS_INPUT = {0, 0.3, 0.8};
-        private static final double[] VARIES = {0, 0, 0.2, 0.5, 1};
-
+        /** A decision that is made for each phase, with a probability that is chosen for each epoch. */
         private enum Choice {
-            EQUIVOCATES,
-            SENDS_BOTH,
-            SPLITS_INPUT,
-            VARIES,
-            REQUEST,
-            POSTPONES
+            /** A peer also receives from the twin on the other side. */
+            SENDS_ACROSS(0, 0, 0.5, 1),
+            /** A twin also receives from the peers on the other side. */
+            RECEIVES_ACROSS(0, 0, 0.5, 1),
+            /** The second twin sends variants. Each message type has its own probability. */
+            VARIES(0, 0, 0.3, 1);
+
+            @SuppressWarnings("ImmutableEnumChecker") // never modified
+            private final double[] probabilities;
+
+            Choice(double... probabilities) {
+                this.probabilities = probabilities;
+            }
         }
 
         private record Outgoing(int twin, int to, Message message) {}
@@ -66,7 +73,7 @@ final class Equivocation extends TwinBehaviour {
         private final @Nullable Variants variants;
         /** The messages of the current callback. */
         private final List<Outgoing> produced = new ArrayList<>();
-        /** The messages that follow those of the other instance. */
+        /** The messages that follow those of the other twin. */
         private final List<Outgoing> postponed = new ArrayList<>();
 
         private long callbacks;
@@ -84,23 +91,24 @@ final class Equivocation extends TwinBehaviour {
         }
 
         @Override
-        public boolean receives(int twin, int from, Message arrived) {
+        public boolean receives(NodeContext host, int twin, int from, Message arrived) {
             Message message = ToSecond.unwrap(arrived);
             if (from == NodeContext.ENVIRONMENT || message instanceof Damaged) {
                 return twin == FIRST;
             } else if (variants != null && twin == FIRST) {
                 variants.received(message, cluster.isReplica(from));
             }
-            if (!cluster.isReplica(from)) {
-                // a third of the requests reach both
-                return (twin == FIRST && !fault.isVictim(from))
-                        || Draws.below(bits(Choice.REQUEST, message.contentHash()), 3) != twin;
+            if (twin == FIRST && !fault.isVictim(from)) {
+                return true;
+            } else if (!cluster.isReplica(from)) {
+                // each twin misses a different third of the requests
+                return Draws.below(bits(message.contentHash()), 3) != twin;
             }
-            long partition = compromises.schedule().partitionOf(message);
-            int side = compromises.colludes(from, fault)
-                    ? arrived instanceof ToSecond ? SECOND : FIRST
-                    : RoundSchedule.sideOf(partition, from);
-            return twin == side || !equivocates(partition) || !happens(Choice.SPLITS_INPUT, SPLITS_INPUT, 0, partition);
+            Partition partition = partitionOf(host, message);
+            int fromTwin = arrived instanceof ToSecond ? SECOND : compromises.colludes(from, fault) ? FIRST : NO_TWIN;
+            return partition.connects(from, fromTwin, host.id(), twin)
+                    || !equivocates(partition)
+                    || happens(Choice.RECEIVES_ACROSS, 0, partition);
         }
 
         @Override
@@ -112,12 +120,14 @@ final class Equivocation extends TwinBehaviour {
 
         @Override
         public void flush(NodeContext host) {
-            for (int start = 0, end; start < produced.size(); start = end) {
-                end = endOfBroadcast(start);
+            int start = 0;
+            while (start < produced.size()) {
+                int end = endOfBroadcast(start);
                 route(host, produced.subList(start, end));
+                start = end;
             }
             produced.clear();
-            if ((bits(Choice.POSTPONES, callbacks++) & 1) == 0) {
+            if ((bits(callbacks++) & 1) == 0) {
                 postponed.forEach(outgoing -> transmit(host, outgoing));
                 postponed.clear();
             }
@@ -137,52 +147,47 @@ final class Equivocation extends TwinBehaviour {
 
         /** Routes the copies of one message. */
         private void route(NodeContext host, List<Outgoing> copies) {
-            int twin = copies.get(0).twin;
-            Message original = copies.get(0).message;
             if (copies.stream().allMatch(copy -> copy.to == host.id())) {
                 copies.forEach(copy -> transmit(host, copy));
                 return;
             }
-            long partition = compromises.schedule().partitionOf(original);
-            Message message = twin == SECOND ? variant(original, partition) : original;
-            if (variants != null) {
-                variants.sent(original);
-            }
+            int twin = copies.get(0).twin;
+            Message original = copies.get(0).message;
+            Partition partition = partitionOf(host, original);
+            List<Message> versions = versions(twin, original, partition);
             for (Outgoing copy : copies) {
-                Outgoing outgoing = new Outgoing(twin, copy.to, message);
-                if (route(host, outgoing, partition) && !message.equals(original)) {
-                    compromises.reportVariant(host.id(), copy.to, original, message);
+                Consumer<Outgoing> link = linkTo(host, twin, copy.to, partition);
+                if (link != null) {
+                    versions.forEach(version -> link.accept(new Outgoing(twin, copy.to, version)));
+                    compromises.reportVariants(host.id(), copy.to, original, versions);
+                }
+                // the first twin never receives what a correct node could not
+                if (copy.to == host.id() && twin == FIRST && happens(Choice.RECEIVES_ACROSS, 0, partition)) {
+                    host.send(copy.to, new ToSecond(original));
                 }
             }
         }
 
-        /** Returns whether the message reaches another node, now or later. */
-        private boolean route(NodeContext host, Outgoing outgoing, long partition) {
-            int to = outgoing.to;
-            if (to == host.id()) {
-                transmit(host, outgoing);
-                if (outgoing.twin == FIRST && !happens(Choice.SPLITS_INPUT, SPLITS_INPUT, 0, partition)) {
-                    host.send(to, new ToSecond(outgoing.message));
-                }
-                return false;
+        private List<Message> versions(int twin, Message original, Partition partition) {
+            if (variants == null) {
+                return List.of(original);
             }
+            boolean varies = twin == SECOND && happens(Choice.VARIES, ContentHash.hash(original.kindName()), partition);
+            List<Message> versions = varies ? variants.of(original, bits(partition.phase())) : List.of(original);
+            variants.sent(original);
+            return versions;
+        }
+
+        /** Returns what sends a twin's messages to a node, now or later, or null if they do not reach it. */
+        private @Nullable Consumer<Outgoing> linkTo(NodeContext host, int twin, int to, Partition partition) {
             boolean isTarget = fault.isVictim(to) && equivocates(partition);
-            int side = isTarget ? RoundSchedule.sideOf(partition, to) : FIRST;
-            if (outgoing.twin == side || compromises.colludes(to, fault)) {
-                transmit(host, outgoing);
-            } else if (isTarget && happens(Choice.SENDS_BOTH, SENDS_BOTH, 0, partition)) {
-                postponed.add(outgoing);
-            } else {
-                return false;
+            // a colluding node decides which of its twins receives a message
+            if (to == host.id()
+                    || compromises.colludes(to, fault)
+                    || (isTarget ? partition.connects(host.id(), twin, to, NO_TWIN) : twin == FIRST)) {
+                return outgoing -> transmit(host, outgoing);
             }
-            return true;
-        }
-
-        private Message variant(Message original, long partition) {
-            boolean isVaried = happens(Choice.VARIES, VARIES, ContentHash.hash(original.kindName()), partition);
-            return variants == null || !isVaried
-                    ? original
-                    : variants.of(original, bits(Choice.VARIES, original.contentHash()));
+            return isTarget && happens(Choice.SENDS_ACROSS, 0, partition) ? postponed::add : null;
         }
 
         private void transmit(NodeContext host, Outgoing outgoing) {
@@ -196,19 +201,23 @@ final class Equivocation extends TwinBehaviour {
             compromises.sendAsTwin(host, outgoing.twin, outgoing.to, message);
         }
 
-        private boolean equivocates(long partition) {
-            return Draws.happens(bits(Choice.EQUIVOCATES, partition), fault.share());
+        private Partition partitionOf(NodeContext host, Message message) {
+            return compromises.schedule().partitionOf(message, host.clockNanos());
         }
 
-        /** Decides for one partition, with the probability that this fault has for the subject. */
-        private boolean happens(Choice choice, double[] probabilities, long subject, long partition) {
-            double probability = probabilities[(int) Draws.below(bits(choice, subject), probabilities.length)];
-            return Draws.happens(bits(choice, partition), probability);
+        private boolean equivocates(Partition partition) {
+            return Draws.happens(bits(partition.round()), fault.share());
+        }
+
+        private boolean happens(Choice choice, long subject, Partition partition) {
+            long ofEpoch = Mix.key(fault.groupKey(), choice.ordinal(), partition.epoch(), subject, 0);
+            double probability = choice.probabilities[(int) Draws.below(ofEpoch, choice.probabilities.length)];
+            return Draws.happens(Mix.key(ofEpoch, partition.phase(), 0, 0, 0), probability);
         }
 
         /** Returns random bits on which colluding nodes agree. */
-        private long bits(Choice choice, long about) {
-            return Mix.key(fault.groupKey(), choice.ordinal(), about, 0, 0);
+        private long bits(long about) {
+            return Mix.key(fault.groupKey(), about, 0, 0, 0);
         }
     }
 }

@@ -67,22 +67,22 @@ final class TwinNode implements NodeWrapper {
     public void receive(NodeContext context, int from, Message arrived) {
         enter(context);
         Message message = ToSecond.unwrap(arrived);
-        if (receives(FIRST, context.id(), from, arrived)) {
+        if (receives(context, FIRST, from, arrived)) {
             first.receive(firstContext.entered(), from, message);
         }
-        if (second != null && receives(SECOND, context.id(), from, arrived)) {
+        if (second != null && receives(context, SECOND, from, arrived)) {
             callSecond(second, (node, own) -> node.receive(own, from, message));
         }
         leave(context);
     }
 
-    private boolean receives(int twin, int self, int from, Message message) {
+    private boolean receives(NodeContext context, int twin, int from, Message message) {
         if (message instanceof Reconfigure) {
             return true;
-        } else if (second == null || from == self) {
+        } else if (second == null || from == context.id()) {
             return message instanceof ToSecond == (twin == SECOND);
         }
-        return second.router.receives(twin, from, message);
+        return second.router.receives(context, twin, from, message);
     }
 
     @Override

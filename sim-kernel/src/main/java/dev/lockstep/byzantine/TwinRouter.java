@@ -14,7 +14,7 @@ interface TwinRouter {
      *
      * @param message as it arrived, which is a {@link ToSecond} if it comes from another node's second instance
      */
-    boolean receives(int twin, int from, Message message);
+    boolean receives(NodeContext host, int twin, int from, Message message);
 
     /** Sends, postpones or discards a message of an instance. */
     void send(NodeContext host, int twin, int to, Message message);

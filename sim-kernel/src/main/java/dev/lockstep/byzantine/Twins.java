@@ -25,7 +25,7 @@ final class Twins extends TwinBehaviour {
         compromises.markDeviated(context.id(), fault);
         return new TwinRouter() {
             @Override
-            public boolean receives(int twin, int from, Message message) {
+            public boolean receives(NodeContext host, int twin, int from, Message message) {
                 boolean isForSecond =
                         message instanceof ToSecond || (fault.isVictim(from) && !compromises.colludes(from, fault));
                 return isForSecond == (twin == SECOND);

@@ -4,6 +4,8 @@ import dev.lockstep.byzantine.Mutator.Mutant;
 import dev.lockstep.byzantine.RecordType.Field;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +36,23 @@ final class Variants {
         corpus.received(message, isFromReplica);
     }
 
-    /** Returns a variant, or the original if none was found. */
-    Message of(Message original, long key) {
+    /**
+     * Returns a few variants to send instead of a message, of which a receiver acts on the first that is valid. The
+     * original follows them in half of the cases, and if there are none.
+     */
+    List<Message> of(Message original, long key) {
+        List<Message> variants = new ArrayList<>();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long bits = Mix.mix(key, attempt);
-            Message variant = (key & 1) == 0 ? mutated(original, bits) : spliced(original, bits);
-            if (variant != null && !variant.equals(original)) {
-                return variant;
+            long bits = Mix.key(key, attempt, 0, 0, 0);
+            Message variant = bits < 0 ? mutated(original, bits) : spliced(original, bits);
+            if (variant != null && !variants.contains(variant)) {
+                variants.add(variant);
             }
         }
-        return original;
+        if (variants.isEmpty() || key < 0) {
+            variants.add(original);
+        }
+        return variants;
     }
 
     private @Nullable Message mutated(Message original, long bits) {

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.byzantine.RoundSchedule;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Adversary;
@@ -33,6 +34,7 @@ import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.CheckedRun;
 import dev.lockstep.scenario.checks.HealingTimes;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.scenario.results.ResultCollector;
 import dev.lockstep.scenario.results.RunMeasurements;
 import dev.lockstep.scenario.results.UnappliedOverrides;
@@ -41,6 +43,7 @@ import dev.lockstep.workload.ManualOperations;
 import dev.lockstep.workload.WorkloadDriver;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -126,7 +129,7 @@ final class RunComponents implements CheckedRun {
         this.succession = new PreviousRoles(roles);
         this.roleTimeline = new RoleTimeline(roles);
         this.adversary = Adversary.of(
-                new Behaviours(deployment.behaviours(), deployment.survivedByzantine() > 0), cluster, seed);
+                new Behaviours(deployment.behaviours(), deployment.survivedByzantine() > 0), cluster, roundSchedule());
         this.plan = RunPlan.of(scenario, seed);
         this.interceptors = isStepped ? new NodeInterceptors(cluster) : new NodeInterceptors(plan.faults(), cluster);
         this.workload = new WorkloadDriver(
@@ -146,6 +149,14 @@ final class RunComponents implements CheckedRun {
                 .toList();
         this.cores =
                 scenario.process() == null ? null : new SharedCoreScheduler(scenario.process(), scenario.nodes(), seed);
+    }
+
+    private RoundSchedule roundSchedule() {
+        List<Duration> timeouts = ProtocolTimeouts.of(deployment);
+        return new RoundSchedule(
+                seed,
+                Collections.min(timeouts).toNanos(),
+                Collections.max(timeouts).toNanos());
     }
 
     /** Returns the current leader, or a negative number if there is none. */

@@ -4,6 +4,7 @@ import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
@@ -28,6 +29,7 @@ final class ByzantineFaultGenerator {
     private static final int LONGEST_OUTAGE = 5;
     private static final int SHORTEST_FAULT_PHASE = 20;
 
+    private static final int RESTARTS = 60;
     private static final int MANY_BEHAVIOURS = 10;
     private static final List<Double> FRACTIONS = List.of(0.1, 0.5, 1.0, 1.0);
 
@@ -82,33 +84,24 @@ final class ByzantineFaultGenerator {
      * Returns equivocation with partitions that change every round, and sometimes restarts. Each round is then a new
      * trial, whereas other faults would leave the cluster without a quorum for most of the run.
      */
-    List<Fault> equivocation(Duration from, FaultTiming times) {
+    FaultSchedule equivocation(Duration from, FaultTiming times) {
         List<Fault> faults = permanent(from);
         List<NodeTarget> correct = replicas().stream()
                 .skip(deployment.survivedByzantine())
                 .sorted()
                 .map(NodeTarget::node)
                 .toList();
-        boolean partitions = draw.happens("round partitions", 0.7);
-        boolean restarts = draw.happens("restarts", 0.3);
-        Duration at = from;
-        for (int i = 0; at.compareTo(times.healAt()) < 0; i++) {
-            Duration lasts = times.scale().sample(draw, "partitioned " + i, 1, 4);
-            if (partitions) {
-                faults.add(new LinkFault.RoundPartitions(at, times.capped(at, lasts), correct));
-            }
-            if (restarts) {
-                faults.add(restart(draw.oneOf("restarted " + i, correct), at, times, i));
-            }
-            // a round in which no side has a quorum ends between two windows
-            at = at.plus(lasts).plus(times.scale().sample(draw, "connected " + i, HALF, 1));
+        if (draw.happens("round partitions", 0.85)) {
+            faults.add(new LinkFault.RoundPartitions(from, times.healAt().minus(from), correct));
+        }
+        int restarts = draw.happens("restarts", 0.3) ? RESTARTS : 0;
+        for (int i = 0; i < restarts; i++) {
+            Duration at = from.plus(times.healAt().minus(from).multipliedBy(i).dividedBy(restarts));
+            Duration down = times.capped(at, times.brief(draw, "down " + i));
+            faults.add(FaultCatalog.crash(draw.oneOf("restarted " + i, correct), at, down, DiskFate.KEEP));
         }
         faults.add(new Fault.Heal(times.healAt()));
-        return faults;
-    }
-
-    private Fault restart(NodeTarget node, Duration at, FaultTiming times, int index) {
-        return FaultCatalog.crash(node, at, times.capped(at, times.brief(draw, "down " + index)), DiskFate.KEEP);
+        return new FaultSchedule(new FaultPlan(faults), null, List.of(), null);
     }
 
     /**

@@ -83,7 +83,7 @@ record FaultSchedule(
         Duration healAt = times.healAt();
         ByzantineFaultGenerator byzantine = new ByzantineFaultGenerator(draw, deployment);
         if (byzantine.isOnlyEquivocation()) {
-            return new FaultSchedule(new FaultPlan(byzantine.equivocation(from, times)), null, List.of(), null);
+            return byzantine.equivocation(from, times);
         }
         RandomAdministration administration = administration(draw, deployment, from, healAt);
         boolean hasSustainedDrift = draw.happens(

@@ -114,6 +114,14 @@ final class WorkloadGenerator {
         return new ClosedLoop(1, Duration.ofMillis((long) (1_000 * cluster.clients() / rate)), start, stop, mix);
     }
 
+    /** Returns a closed loop of a few concurrent operations per timeout, which leaves no backlog however long they stall. */
+    Workload concurrent(Duration start, Duration stop) {
+        int outstanding = Math.max(1, MAX_OUTSTANDING / 2 * cluster.groups() / Math.max(1, cluster.clients()));
+        Duration affordable = Duration.ofMillis((long) (1_000 * outstanding * cluster.clients() / maxRate(stop)));
+        Duration think = times.scale().sample(draw, "concurrent think time", 0.5, 1);
+        return new ClosedLoop(outstanding, Comparators.max(think, affordable), start, stop, operations());
+    }
+
     private double perSecond(int perTimeout) {
         return 1e9 * perTimeout * cluster.groups() / times.scale().longest().toNanos();
     }
