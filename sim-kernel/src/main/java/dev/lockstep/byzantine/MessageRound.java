@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import java.util.stream.Stream;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
@@ -51,6 +52,24 @@ public final class MessageRound {
             }
         }
         return OptionalLong.of(hash);
+    }
+
+    /** Returns false if no message of a class has a round. A field that may hold a value of any class may hold a round. */
+    @Internal
+    public static boolean mayHaveRound(Class<?> message) {
+        return mayHaveRound(message, MAX_DEPTH);
+    }
+
+    private static boolean mayHaveRound(Class<?> type, int depth) {
+        if (type.isSealed()) {
+            return Stream.of(type.getPermittedSubclasses()).anyMatch(subtype -> mayHaveRound(subtype, depth));
+        } else if (!type.isRecord()) {
+            // the JDK's interfaces are collections, which are not searched
+            return type == Object.class || type == Record.class || (type.isInterface() && type.getClassLoader() != null);
+        }
+        return depth > 0
+                && RecordType.of(type).fields().stream()
+                        .anyMatch(field -> isRound(field) || mayHaveRound(field.type(), depth - 1));
     }
 
     /** Returns whether a field is part of the round of its record. */

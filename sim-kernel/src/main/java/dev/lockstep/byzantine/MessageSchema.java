@@ -118,6 +118,18 @@ public final class MessageSchema {
         return null;
     }
 
+    /** Returns whether values of a class have parts that no behaviour can change, although no declaration asks for that. */
+    @Internal
+    public boolean overlooks(Class<?> type) {
+        Declaration first = declarations.stream()
+                .filter(declaration -> declaration.type().isAssignableFrom(type))
+                .findFirst()
+                .orElse(null);
+        return type.isRecord()
+                ? first == null && type.getRecordComponents().length > 0
+                : !type.isEnum() && (first == null || first instanceof Unsigned || first instanceof Signed);
+    }
+
     /** Returns the record that holds the parts of a value, or null if it has none. */
     @Nullable
     Record partsOf(Object value) {

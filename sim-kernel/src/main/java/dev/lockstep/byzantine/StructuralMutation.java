@@ -51,6 +51,12 @@ public final class StructuralMutation implements ByzantineBehaviour {
         return new StructuralMutation(schemas);
     }
 
+    /** Returns the schema of a node. */
+    @Internal
+    public MessageSchema schemaOf(NodeContext context, Cluster cluster) {
+        return schemas.apply(context, cluster);
+    }
+
     @Override
     public String name() {
         return NAME;

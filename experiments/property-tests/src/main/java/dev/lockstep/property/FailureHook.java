@@ -53,7 +53,7 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
         falsified.remove(context.targetMethod());
         String owner = context.containerClass().getSimpleName() + "."
                 + context.targetMethod().getName();
-        PropertyExecutionResult result = PropertyChecks.around(owner, property);
+        PropertyExecutionResult result = PropertyChecks.around(owner, context.targetMethod(), property);
         if (result.status() != PropertyExecutionResult.Status.FAILED
                 || result.throwable().isEmpty()) {
             return result;

@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import java.lang.reflect.Method;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
@@ -23,12 +24,13 @@ final class PropertyChecks {
     private static final ThreadLocal<PropertyChecks> CURRENT = new ThreadLocal<>();
 
     private final Set<String> required = new TreeSet<>();
+    private final PropertyAttacks attacks = new PropertyAttacks();
     private CheckSummary summary = CheckSummary.EMPTY;
 
     private PropertyChecks() {}
 
     /** Executes a property and, unless it fails, prints what its runs checked. */
-    static PropertyExecutionResult around(String name, PropertyExecutor property) {
+    static PropertyExecutionResult around(String name, Method method, PropertyExecutor property) {
         PropertyChecks checks = new PropertyChecks();
         CURRENT.set(checks);
         try {
@@ -41,6 +43,7 @@ final class PropertyChecks {
                 return result.mapToFailed(undecided);
             }
             print(name, checks.summary);
+            checks.attacks.unavailable(method).forEach(note -> ConsoleText.standardOutput().println("note: " + note));
             return result;
         } finally {
             CURRENT.remove();
@@ -60,6 +63,11 @@ final class PropertyChecks {
                 CURRENT.set(before);
             }
         }
+    }
+
+    /** Returns the attacks of the current property. Outside a property, they are not reported. */
+    static PropertyAttacks attacks() {
+        return Objects.requireNonNullElseGet(CURRENT.get(), PropertyChecks::new).attacks;
     }
 
     /** Counts a run. Outside a property, a run that neither passed nor failed is checked and printed at once. */

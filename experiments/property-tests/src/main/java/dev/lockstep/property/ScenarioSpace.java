@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.scenario.ClusterSizes;
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.explore.Pins;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * The space of scenarios from which values are generated; see {@link Simulated}.
  *
  * @param protocol the protocol, or null if unspecified
- * @param sizes the replica counts, in ascending order
+ * @param sizes the replica counts, in ascending order, each repeated in proportion to its weight
  * @param clients the maximum number of clients
  * @param duration the virtual duration of a run
  * @param faults the maximum number of faults
@@ -79,6 +80,8 @@ record ScenarioSpace(
 
     /** The fraction of tries that are short runs. The others are excerpts of long runs, which have bursts. */
     private static final double SHORT_RUNS = 0.75;
+
+    private static final List<Integer> USUAL_SIZES = List.of(3, 5);
 
     /** Leaves time for an election, a fault, and some activity after it. */
     private static final Duration MIN_DURATION_BEFORE_TAIL = Duration.ofSeconds(3);
@@ -133,9 +136,7 @@ record ScenarioSpace(
         String protocol = given == null ? simulated.protocol() : given.protocol();
         return new ScenarioSpace(
                 protocol.isEmpty() ? null : Protocols.named(protocol),
-                given == null
-                        ? Arrays.stream(simulated.nodes()).sorted().boxed().toList()
-                        : List.of(given.nodes()),
+                given == null ? sizes(simulated) : List.of(given.nodes()),
                 given == null ? simulated.clients() : given.clients(),
                 file != null && file.setsDuration()
                         ? file.scenario().duration()
@@ -151,8 +152,28 @@ record ScenarioSpace(
                 given);
     }
 
+    private static List<Integer> sizes(Simulated simulated) {
+        if (simulated.nodes().length > 0) {
+            return Arrays.stream(simulated.nodes()).sorted().boxed().toList();
+        } else if (simulated.protocol().isEmpty()) {
+            return USUAL_SIZES;
+        }
+        Protocol<?> protocol = Protocols.named(simulated.protocol());
+        return new ClusterSizes(protocol, options(protocol, List.of(simulated.set()))).generated(USUAL_SIZES);
+    }
+
+    private static Record options(Protocol<?> protocol, List<String> set) {
+        return ScenarioTree.options(
+                protocol.defaultOptions(),
+                set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
+    }
+
+    private List<Integer> distinctSizes() {
+        return sizes.stream().distinct().toList();
+    }
+
     Arbitrary<Cluster> clusters() {
-        return new GeneratedArbitrary<>(this::cluster, new Cluster(sizes.get(0), 1), new ClusterSimplifier(sizes));
+        return new GeneratedArbitrary<>(this::cluster, new Cluster(sizes.get(0), 1), new ClusterSimplifier(distinctSizes()));
     }
 
     Arbitrary<Workload> workloads() {
@@ -198,10 +219,7 @@ record ScenarioSpace(
         if (protocol == null) {
             return workload;
         }
-        Record options = ScenarioTree.options(
-                protocol.defaultOptions(),
-                set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
-        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options, WorkloadSimplifier.PLAIN));
+        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options(protocol, set), WorkloadSimplifier.PLAIN));
     }
 
     /** Returns plans that are valid for every cluster in this space. */
@@ -224,7 +242,7 @@ record ScenarioSpace(
      * @throws IllegalArgumentException if there is no protocol, or it does not support one of the cluster sizes
      */
     Arbitrary<Scenario> scenarios() {
-        sizes.forEach(size -> FixedFields.in(baseline(new Cluster(size, clients)), set));
+        distinctSizes().forEach(size -> FixedFields.in(baseline(new Cluster(size, clients)), set));
         Scenario simplest = baseline(new Cluster(sizes.get(0), 1));
         FaultPlanGenerator plans = plans(
                 faults > 0
@@ -241,7 +259,7 @@ record ScenarioSpace(
                 new FixedFields(
                         set,
                         new ScenarioSimplifier(
-                                new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
+                                new Frame(distinctSizes(), FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
     }
 
     /** Also removes the faults outside a {@code faultModel}, which edge cases and excerpts of plans may have. */

@@ -27,8 +27,11 @@ public @interface Simulated {
     /** The name of the protocol. Its options are generated too, and faults may target its roles. */
     String protocol() default "";
 
-    /** The replica counts to choose from. A failure shrinks to the smallest count that still fails. */
-    int[] nodes() default {3, 5};
+    /**
+     * The replica counts to choose from. A failure shrinks to the smallest count that still fails. The default is 3 and 5,
+     * raised to the protocol's minimum, or the sizes of exploration if the protocol tolerates Byzantine replicas.
+     */
+    int[] nodes() default {};
 
     /** The maximum number of client nodes. There is always at least one. */
     int clients() default 3;

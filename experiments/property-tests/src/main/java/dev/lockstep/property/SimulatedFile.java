@@ -24,7 +24,7 @@ record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDu
         GivenSystem system = GivenSystem.of(Path.of(simulated.scenario()));
         Simulated unset = LockstepDomain.Unspecified.simulated();
         reject(simulated, "protocol", !simulated.protocol().isEmpty());
-        reject(simulated, "nodes", !Arrays.equals(simulated.nodes(), unset.nodes()));
+        reject(simulated, "nodes", simulated.nodes().length > 0);
         reject(simulated, "clients", simulated.clients() != unset.clients());
         reject(
                 simulated,

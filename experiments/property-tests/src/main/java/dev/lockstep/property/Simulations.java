@@ -25,6 +25,7 @@ public final class Simulations {
     public static RunResult check(Scenario scenario, long seed) {
         TriedRuns.add(scenario, seed);
         RunResult result = Runner.run(scenario, seed);
+        PropertyChecks.attacks().add(scenario, result);
         PropertyChecks.add(result, ApplicationChecks.names(scenario));
         if (!result.held()) {
             throw new ViolationError(scenario, seed, result.violations().get(0));

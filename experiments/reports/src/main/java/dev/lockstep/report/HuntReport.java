@@ -104,13 +104,13 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      * @param replay maps the path of a capsule to its replay command
      */
     public void print(PrintStream out, Function<Path, String> replay) {
-        print(out, replay, new Sequel(Map.of(), groupedByShape(), null));
+        print(out, replay, new Sequel(Map.of(), groupedByShape(), null), List.of());
     }
 
     /**
      * Like {@link #print(PrintStream, Function)}, with what only the command knows. */
     @Internal
-    public void print(PrintStream out, Function<Path, String> replay, Sequel sequel) {
+    public void print(PrintStream out, Function<Path, String> replay, Sequel sequel, List<String> notes) {
         if (!prey.isEmpty()) {
             TextTable table = new TextTable()
                     .text("check")
@@ -137,6 +137,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             CoverageText.warnings(hunt.coverage()).forEach(out::println);
         }
         out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
+        notes.forEach(note -> out.println("note: " + note));
         out.println(summary(sequel.groups));
     }
 

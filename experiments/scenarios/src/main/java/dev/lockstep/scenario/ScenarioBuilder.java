@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.UnsetFields;
@@ -26,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScenarioBuilder {
 
+    /** Five replicas tolerate two crashes. */
     static final int DEFAULT_NODES = 5;
 
     private final String protocol;
     private String name = "unnamed";
     private String description = "";
     private Record options;
-    /** Five replicas tolerate two crashes. */
-    private int nodes = DEFAULT_NODES;
+    private int nodes;
     /** One client per replica, so that each region has one. */
     private int clients = 5;
 
@@ -71,7 +72,9 @@ public final class ScenarioBuilder {
 
     ScenarioBuilder(String protocol) {
         this.protocol = protocol;
-        this.options = Protocols.named(protocol).defaultOptions();
+        Protocol<?> named = Protocols.named(protocol);
+        this.options = named.defaultOptions();
+        this.nodes = Math.max(DEFAULT_NODES, named.fewestReplicas());
     }
 
     ScenarioBuilder(Scenario from) {
@@ -143,7 +146,7 @@ public final class ScenarioBuilder {
         return options(change.apply(type.cast(options)));
     }
 
-    /** Sets the number of replicas, from 1 to 1,000,000. The default is 5. */
+    /** Sets the number of replicas, from 1 to 1,000,000. The default is 5, or the protocol's minimum if that is larger. */
     public ScenarioBuilder nodes(int nodes) {
         this.nodes = nodes;
         return this;

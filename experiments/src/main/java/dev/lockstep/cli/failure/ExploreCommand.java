@@ -164,15 +164,19 @@ public final class ExploreCommand extends Subcommand {
 
     /** Prints the result of an exploration, and returns the exit code. */
     static int print(HuntPlan plan, HuntReport report, Sequel sequel, CommandSession session) {
+        List<String> unavailable = plan.unavailableAttacks(report.hunt());
         session.print(
                 () -> {
                     Map<String, Object> json = report.toJson(CommandLines::replay, sequel);
                     plan.exclusions().ifPresent(excluded -> json.put("excluded", excluded));
+                    if (!unavailable.isEmpty()) {
+                        json.put("unavailableAttacks", unavailable);
+                    }
                     return json;
                 },
                 text -> {
                     plan.exclusions().ifPresent(excluded -> text.println("excluded     " + excluded));
-                    report.print(text, CommandLines::replay, sequel);
+                    report.print(text, CommandLines::replay, sequel, unavailable);
                 });
         if (session.isInterrupted()) {
             session.reportUnfinished();

@@ -139,7 +139,7 @@ final class ScorecardOptions {
         }
         plan.environment(
                 scenario == null
-                        ? ScenarioTree.of(ScorecardBuilder.defaultEnvironment())
+                        ? ScenarioTree.of(plan.environment())
                                 .with(ofEnvironment)
                                 .bind()
                         : ScenarioSource.changed(ScenarioSource.find(scenario), ofEnvironment));

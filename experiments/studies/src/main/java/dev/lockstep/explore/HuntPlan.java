@@ -1,5 +1,7 @@
 package dev.lockstep.explore;
 
+import java.util.Locale;
+import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
@@ -116,6 +118,26 @@ public record HuntPlan(
                         && !scenario.deployment().capabilities().isStateVisible()
                 ? new RoundsPlanner(new ClusterGenerator(scenario, pins)).obstacle()
                 : Optional.empty();
+    }
+
+    /** Describes the attacks that this exploration could not make on a Byzantine fault-tolerant protocol. */
+    @Internal
+    public List<String> unavailableAttacks(Hunt result) {
+        UnavailableAttacks attacks = new UnavailableAttacks(scenario);
+        List<String> sent = result.coverage().messages().reached();
+        boolean isUnchanged = strategy == StrategyName.RANDOM || strategy == StrategyName.EXHAUSTIVE;
+        boolean hasPinnedFaults = pins.has("faults") || pins.has("randomFaults");
+        if (result.coverage().faults().reached().contains(FaultType.BYZANTINE.key())
+                || ((isUnchanged || pins.has("faults")) && UnavailableAttacks.listsByzantineFault(scenario))) {
+            return attacks.ofMessages(sent);
+        }
+        String exclusion = null;
+        if (hasPinnedFaults) {
+            exclusion = "the faults are pinned; do not set faults or randomFaults, or add a byzantine fault";
+        } else if (isUnchanged || strategy == StrategyName.PRIORITIES || strategy == StrategyName.ROUNDS) {
+            exclusion = "strategy " + strategy.name().toLowerCase(Locale.ROOT) + " adds none; use --strategy guided";
+        }
+        return attacks.withoutByzantineFaults(isUnchanged || pins.has("nodes"), exclusion, sent);
     }
 
     /** Describes in one line the faults that this exploration does not generate; empty if it has no such limit. */

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.explore.generate.TimeoutScale;
@@ -49,7 +50,7 @@ public final class StartingPoint {
      * @throws IllegalArgumentException if there is no such protocol
      */
     public static Scenario of(String protocol) {
-        Scenario defaults = Scenario.builder(protocol).name(protocol).build();
+        Scenario defaults = defaults(protocol);
         Checks checks = Checks.defaults().withoutWatchdog();
         return defaults.toBuilder()
                 .description(DESCRIPTION)
@@ -71,9 +72,7 @@ public final class StartingPoint {
      * @throws IllegalArgumentException if there is no such protocol
      */
     public static Scenario small(String protocol) {
-        ScenarioBuilder builder = Scenario.builder(protocol).name(protocol).description(SMALL_SCOPE);
-        Scenario defaults = builder.build();
-        int minReplicas = defaults.deployment().protocol().fewestReplicas();
+        Scenario defaults = defaults(protocol);
         TimeoutScale scale = TimeoutScale.of(defaults.deployment());
         Checks checks = Checks.defaults().withoutWatchdog();
         OperationMix operations = new OperationMix(
@@ -81,7 +80,7 @@ public final class StartingPoint {
                 HALF,
                 new WriteMix(1, 0, 0, 0),
                 new ValueSize.Fixed(new ByteSize(VALUE_BYTES)));
-        return builder.nodes(Math.max(MIN_REPLICAS, minReplicas))
+        return defaults.toBuilder().description(SMALL_SCOPE).nodes(ClusterSizes.of(defaults).atLeast(MIN_REPLICAS))
                 .clients(1)
                 .network(NetworkConfig.defaults()
                         .withOrdering(LinkOrdering.DATAGRAM)
@@ -121,6 +120,12 @@ public final class StartingPoint {
                 .build());
     }
 
+    private static Scenario defaults(String protocol) {
+        ScenarioBuilder builder = Scenario.builder(protocol).name(protocol);
+        Scenario usual = builder.unvalidated();
+        return builder.nodes(ClusterSizes.of(usual).atLeast(usual.nodes())).build();
+    }
+
     /** Returns the workload without the operations that the protocol does not support. */
     private static Workload supported(Scenario defaults, Workload workload) {
         return OperationKinds.restrict(
@@ -144,7 +149,7 @@ public final class StartingPoint {
         if (!isFromName(scenario)) {
             return scenario;
         }
-        Scenario defaults = Scenario.builder(scenario.protocol()).build();
+        Scenario defaults = defaults(scenario.protocol());
         Checks checks = Checks.defaults().withoutWatchdog();
         Scenario former = scenario.toBuilder()
                 .workload(OpenLoop.defaults())

@@ -1,5 +1,10 @@
 package dev.lockstep.scorecard;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import dev.lockstep.scenario.ClusterSizes;
+import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
@@ -59,6 +64,21 @@ public record Contender(Scenario scenario) {
         return isLinearizable() ? Checks.defaults().withLinearizability() : scenario.checks();
     }
 
+    /** Returns what weakens the comparison of a Byzantine fault-tolerant protocol at its own size and at these. */
+    List<String> notes(List<Integer> scalingSizes) {
+        ClusterSizes sizes = ClusterSizes.of(scenario);
+        List<String> notes = new ArrayList<>();
+        Stream.concat(Stream.of(scenario.nodes()), scalingSizes.stream())
+                .filter(sizes::isTooSmallForByzantine)
+                .forEach(size -> notes.add(name() + " tolerates no Byzantine replica with " + size + " nodes; it needs "
+                        + sizes.atLeast(size)));
+        if (new UnavailableAttacks(scenario).lacksSchema()) {
+            notes.add(name() + " has no MessageSchema, so its Byzantine leader forges only replies to clients"
+                    + UnavailableAttacks.MANUAL);
+        }
+        return notes;
+    }
+
     /**
      * Returns the smallest cluster of a protocol that tolerates the given number of faults. These are Byzantine faults
      * if the protocol tolerates any, and crashes otherwise.
@@ -66,7 +86,8 @@ public record Contender(Scenario scenario) {
     static Contender tolerating(int faults, ScenarioBuilder protocol) {
         String name = protocol.unvalidated().name();
         String obstacle = "its quorum is too large";
-        for (int nodes = faults + 1; nodes <= MAX_NODES_PER_FAULT * (faults + 1); nodes++) {
+        int min = ClusterSizes.of(protocol.unvalidated()).atLeast(faults + 1);
+        for (int nodes = min; nodes < min + MAX_NODES_PER_FAULT * (faults + 1); nodes++) {
             try {
                 Contender contender = new Contender(protocol.nodes(nodes).build());
                 OptionalInt tolerated = contender.toleratedCrashes();

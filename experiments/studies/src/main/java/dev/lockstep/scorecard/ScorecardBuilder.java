@@ -1,5 +1,6 @@
 package dev.lockstep.scorecard;
 
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
@@ -36,6 +37,7 @@ public final class ScorecardBuilder {
     private static final double DEFAULT_RATE = 500;
     private static final int DEFAULT_CLIENTS = 16;
     private static final int DEFAULT_KEYS = 1_000;
+    private static final List<Integer> DEFAULT_SIZES = List.of(4, 7, DEFAULT_CLIENTS);
 
     /**
      * Returns the default environment: five nodes in one data centre, with enough clients for the largest default size.
@@ -57,9 +59,10 @@ public final class ScorecardBuilder {
     private final Map<String, Record> options = new HashMap<>();
     private final Map<String, Scenario> servers = new LinkedHashMap<>();
     private Scenario environment = defaultEnvironment();
+    private boolean hasOwnEnvironment;
     private int tolerated;
     private Seeds seeds = Seeds.range(1, 5);
-    private List<Integer> sizes = List.of(4, 7, DEFAULT_CLIENTS);
+    private @Nullable List<Integer> ownSizes;
     private boolean isReal;
 
     /** Creates a builder with a column for each of these distinct protocols. */
@@ -83,12 +86,28 @@ public final class ScorecardBuilder {
 
     private ScorecardBuilder add(String column, Protocol<?> protocol) {
         require(protocols.put(column, protocol) == null, "protocol " + column + " is named twice");
+        if (!hasOwnEnvironment) {
+            environment = environment.toBuilder().nodes(raised(environment.nodes())).build();
+        }
         return this;
+    }
+
+    /** Raises a default size until every protocol runs with it, and tolerates a Byzantine replica if it can. */
+    private int raised(int size) {
+        return protocols.values().stream()
+                .mapToInt(protocol -> new ClusterSizes(protocol, protocol.defaultOptions()).atLeast(size))
+                .reduce(size, Math::max);
+    }
+
+    /** Returns the current environment. The default one is large enough for the protocols that have been added. */
+    public Scenario environment() {
+        return environment;
     }
 
     /** Takes the network, disks, costs, cluster size and workload from a scenario, and its protocol's options. */
     public ScorecardBuilder environment(Scenario scenario) {
         environment = scenario;
+        hasOwnEnvironment = true;
         return this;
     }
 
@@ -124,7 +143,7 @@ public final class ScorecardBuilder {
         require(
                 !nodes.isEmpty() && nodes.stream().allMatch(size -> size >= 1 && size <= MAX_NODES),
                 "sizes=" + nodes + " must be numbers of nodes between 1 and " + MAX_NODES);
-        sizes = nodes.stream().distinct().sorted().toList();
+        ownSizes = nodes.stream().distinct().sorted().toList();
         return this;
     }
 
@@ -137,6 +156,7 @@ public final class ScorecardBuilder {
     public ScorecardPlan build() {
         require(protocols.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
         protocols.forEach(this::requireOperations);
+        List<Integer> sizes = ownSizes != null ? ownSizes : DEFAULT_SIZES.stream().map(this::raised).distinct().toList();
         // one trial without faults, one of capacity, and one for each size and disruption
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>();
@@ -147,6 +167,7 @@ public final class ScorecardBuilder {
         notes.addAll(0, unusedParts(contenders));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
         scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
+        contenders.forEach(contender -> notes.addAll(contender.notes(sizes)));
         if (contenders.stream().map(Contender::capabilities).anyMatch(Capabilities::hasOpaqueMessages)) {
             notes.add(
                     "a whole server's messages are TCP segments, its CPU time is modeled, and options.client.connections limits its peak throughput");

@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
+import java.util.Collection;
+import java.util.regex.Pattern;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
@@ -56,7 +58,12 @@ public final class ProtocolTypes {
             "java/util/ImmutableCollections$",
             "java/util/Collections$");
 
+    /** The messages that Lockstep provides to any protocol. */
+    private static final Pattern SHARED_MESSAGE =
+            Pattern.compile("dev/lockstep/(bft|byzantine|fault|hosting|node|protocol|replication|threads)/.*");
+
     private final boolean isComplete;
+    private final List<ClassFile> ownMessages;
 
     /** Whether an application may emit events, whose names are arbitrary. */
     private final boolean hasApplication;
@@ -81,6 +88,9 @@ public final class ProtocolTypes {
                 || code.classes().stream().anyMatch(file -> APPLICATION_CLASSES.contains(file.name()));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
+        ownMessages = messages.stream()
+                .filter(file -> !file.isAbstract() && !SHARED_MESSAGE.matcher(file.name()).matches())
+                .toList();
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
             computed.addAll(List.of(TriggerPoint.SEND, TriggerPoint.RECEIVE));
         }
@@ -141,14 +151,29 @@ public final class ProtocolTypes {
      * yet.
      */
     private boolean isUnused(String name, Class<?> family) {
-        return namePrefixes.stream().anyMatch(prefix -> {
-            try {
-                Class<?> type = Class.forName(prefix + name, false, loader);
-                return family.isAssignableFrom(type) && !type.isInterface();
-            } catch (ClassNotFoundException | LinkageError absent) {
-                return false;
-            }
-        });
+        return namePrefixes.stream().flatMap(prefix -> load(prefix + name).stream()).anyMatch(type -> family.isAssignableFrom(type) && !type.isInterface());
+    }
+
+    /**
+     * Returns the message classes that the protocol defines itself.
+     *
+     * @param names selects the classes that may have one of these type names; empty for all
+     */
+    public List<Class<?>> ownMessages(Collection<String> names) {
+        return ownMessages.stream()
+                .filter(file -> names.isEmpty()
+                        || names.contains(ClassFile.simpleName(file.name()))
+                        || file.methods().contains("kindName"))
+                .flatMap(file -> load(file.name().replace('/', '.')).stream())
+                .toList();
+    }
+
+    private Optional<Class<?>> load(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a fault may name this type. */

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.fault.FaultType;
@@ -53,6 +54,7 @@ public final class ClusterGenerator {
     private final boolean isLossy;
     private final FaultCatalog.Factory catalogs;
     private final ExploredChecks checks;
+    private final List<Integer> groupSizes;
     private final Map<Cluster, Boolean> allowedSizes = new ConcurrentHashMap<>();
 
     /** The user's cluster without faults, load or checks. */
@@ -74,6 +76,7 @@ public final class ClusterGenerator {
         this.isLossy = pins.has("network") && !environment.synchronousHop().equals(Optional.of(environment.hop()));
         this.catalogs = FaultCatalog.Factory.probing(idle);
         this.pins = pins;
+        this.groupSizes = ClusterSizes.of(base).generated(base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES);
     }
 
     /** Returns the user's scenario, which runs instead of a generated one that conflicts with a pin. */
@@ -139,7 +142,7 @@ public final class ClusterGenerator {
     Cluster smallSize(KeyedDraw draw) {
         List<Cluster> sizes = sizes(draw);
         Cluster size = draw.oneOf("nodes", sizes);
-        boolean isSmall = size.replicas() <= MAX_SMALL_SIZE * base.groups();
+        boolean isSmall = size.replicas() <= Math.max(MAX_SMALL_SIZE, groupSizes.get(0) + 1) * base.groups();
         return isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0);
     }
 
@@ -250,8 +253,7 @@ public final class ClusterGenerator {
 
     /** Returns the possible sizes in ascending order, each repeated in proportion to its weight. */
     private List<Cluster> sizes(KeyedDraw draw) {
-        List<Cluster> allowed = allowed(
-                base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES,
+        List<Cluster> allowed = allowed(groupSizes,
                 draw.oneOf("clients", List.of(1, 2, 4)));
         return allowed.isEmpty() ? List.of(base.cluster()) : allowed;
     }
