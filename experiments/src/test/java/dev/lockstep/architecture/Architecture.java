@@ -97,7 +97,7 @@ final class Architecture {
         arrow("check", "hosting", "host", "node", "random");
         arrow("protocol", "check", "host", "node", "random");
         arrow("model", "check", "protocol", "node");
-        arrow("byzantine", "protocol", "node", "random");
+        arrow("byzantine", "protocol", "check", "node", "random");
         arrow("testing", "machine", "protocol", "host", "node", "random");
         arrow("trace", "check", "host", "node", "random");
         arrow("machine", "host", "node", "random");
@@ -109,7 +109,7 @@ final class Architecture {
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");
-        arrow("network", "data", "protocol", "host", "node", "random");
+        arrow("network", "byzantine", "data", "protocol", "host", "node", "random");
         arrow("fault", "byzantine", "network", "data", "protocol", "host", "node", "random");
         // protocols never see network-models, nor what runs them
         arrow("statemachine", "protocol", "node", "random");

@@ -112,14 +112,14 @@ public final class UnavailableAttacks {
 
     private List<String> ofSchema(List<Class<?>> messages) {
         if (lacksSchema()) {
-            return List.of("without a MessageSchema, Byzantine replicas cannot alter their messages to other replicas,"
-                    + " only withhold, resend and send those of a twin; extend BftProtocol, or return"
+            return List.of("without a MessageSchema, messages between replicas cannot be altered, only resent, and equivocation"
+ + " is limited to what two correct instances send; extend BftProtocol, or return"
                     + " StructuralMutation.of(schema) from behaviours()");
         }
         MessageSchema schema;
         try {
             Cluster cluster = new Cluster(sizes.atLeast(scenario.nodes()), scenario.clients());
-            schema = mutation().orElseThrow().schemaOf(new RecordingContext(0), cluster);
+            schema = mutation().orElseThrow().schema(new RecordingContext(0), cluster);
         } catch (RuntimeException needsRunningNode) {
             return List.of("the MessageSchema could not be inspected outside a run, and may omit messages: " + needsRunningNode);
         }
