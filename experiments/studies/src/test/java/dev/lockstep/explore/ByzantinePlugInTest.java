@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.MessageSchema;
@@ -88,6 +89,15 @@ class ByzantinePlugInTest {
     void groupsAreReportedToIgnoreTheSchema() {
         assertThat(note("pbft", StrategyName.GUIDED, "groups=2", "nodes=8", "clients=2"))
                 .contains("do not apply with groups");
+    }
+
+    @Test
+    void runsWithGroupsUseOnlyTheGenericBehaviours() {
+        Scenario grouped = ScenarioTree.of(StartingPoint.of("pbft")).with(List.of("groups=2", "nodes=8", "clients=2")).bind();
+        Strategy strategy = StrategyName.SHORT.on(grouped, Pins.NONE);
+
+        assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> strategy.draft(seed).builder().get().scenario()))
+                .anyMatch(UnavailableAttacks::listsByzantineFault);
     }
 
     @Test

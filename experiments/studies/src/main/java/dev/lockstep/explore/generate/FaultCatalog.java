@@ -49,6 +49,10 @@ public final class FaultCatalog {
     private final Deployment<?> deployment;
     private final Cluster cluster;
     private final AllowedFaults allowed;
+
+    /** Those of the whole run: with groups, only the generic ones. */
+    private final Behaviours behaviours;
+
     private final double toleratedDrift;
     private final boolean hasDatagrams;
     private final boolean usesSockets;
@@ -106,6 +110,7 @@ public final class FaultCatalog {
         this.deployment = FocusGroup.alone(scenario);
         this.cluster = deployment.cluster();
         this.allowed = new AllowedFaults(scenario);
+        this.behaviours = new Behaviours(scenario.deployment().behaviours());
         this.toleratedDrift = ClockDrift.tolerated(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
         this.usesSockets = usesSockets;
@@ -451,7 +456,6 @@ public final class FaultCatalog {
         if (deployment.survivedByzantine() == 0) {
             return List.of();
         }
-        Behaviours behaviours = new Behaviours(deployment.behaviours());
         List<FaultVariant> variants = new ArrayList<>();
         for (ByzantineBehaviour behaviour : behaviours.all()) {
             boolean isStructural = behaviour.name().equals(StructuralMutation.NAME);
