@@ -1,6 +1,5 @@
 package dev.lockstep.byzantine;
 
-import java.util.stream.Stream;
 import dev.lockstep.byzantine.RecordType.Field;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Envelope;
@@ -15,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,9 @@ public final class MessageRound {
             return Stream.of(type.getPermittedSubclasses()).anyMatch(subtype -> mayHaveRound(subtype, depth));
         } else if (!type.isRecord()) {
             // the JDK's interfaces are collections, which are not searched
-            return type == Object.class || type == Record.class || (type.isInterface() && type.getClassLoader() != null);
+            return type == Object.class
+                    || type == Record.class
+                    || (type.isInterface() && type.getClassLoader() != null);
         }
         return depth > 0
                 && RecordType.of(type).fields().stream()

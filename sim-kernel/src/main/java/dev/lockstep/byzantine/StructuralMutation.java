@@ -54,8 +54,6 @@ public final class StructuralMutation implements ByzantineBehaviour {
         return new StructuralMutation(schemas, true);
     }
 
-    
-
     @Override
     public String name() {
         return NAME;

@@ -142,7 +142,8 @@ public final class Exploration {
                     .println(Abridge.oneLine("note: never true or matched: " + String.join("; ", unreached)));
         }
         plan.exclusions().ifPresent(excluded -> ConsoleText.standardOutput().println("excluded: " + excluded));
-        plan.unavailableAttacks(hunt).forEach(note -> ConsoleText.standardOutput().println("note: " + note));
+        plan.unavailableAttacks(hunt)
+                .forEach(note -> ConsoleText.standardOutput().println("note: " + note));
         return hunt.checks();
     }
 

@@ -1,11 +1,11 @@
 package dev.lockstep.property;
 
-import java.lang.reflect.Method;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.ConsoleText;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +43,9 @@ final class PropertyChecks {
                 return result.mapToFailed(undecided);
             }
             print(name, checks.summary);
-            checks.attacks.unavailable(method).forEach(note -> ConsoleText.standardOutput().println("note: " + note));
+            checks.attacks
+                    .unavailable(method)
+                    .forEach(note -> ConsoleText.standardOutput().println("note: " + note));
             return result;
         } finally {
             CURRENT.remove();

@@ -1,6 +1,5 @@
 package dev.lockstep.property;
 
-import dev.lockstep.scenario.ClusterSizes;
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.explore.Pins;
@@ -20,6 +19,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -173,7 +173,8 @@ record ScenarioSpace(
     }
 
     Arbitrary<Cluster> clusters() {
-        return new GeneratedArbitrary<>(this::cluster, new Cluster(sizes.get(0), 1), new ClusterSimplifier(distinctSizes()));
+        return new GeneratedArbitrary<>(
+                this::cluster, new Cluster(sizes.get(0), 1), new ClusterSimplifier(distinctSizes()));
     }
 
     Arbitrary<Workload> workloads() {
@@ -219,7 +220,8 @@ record ScenarioSpace(
         if (protocol == null) {
             return workload;
         }
-        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options(protocol, set), WorkloadSimplifier.PLAIN));
+        return OperationKinds.restrict(
+                workload, OperationKinds.supported(protocol, options(protocol, set), WorkloadSimplifier.PLAIN));
     }
 
     /** Returns plans that are valid for every cluster in this space. */
@@ -258,8 +260,8 @@ record ScenarioSpace(
                 edges(simplest).stream().map(this::withFixedFields).toList(),
                 new FixedFields(
                         set,
-                        new ScenarioSimplifier(
-                                new Frame(distinctSizes(), FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
+                        new ScenarioSimplifier(new Frame(
+                                distinctSizes(), FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
     }
 
     /** Also removes the faults outside a {@code faultModel}, which edge cases and excerpts of plans may have. */

@@ -55,7 +55,8 @@ class ScenarioSpaceTest {
 
     @Test
     void theDefaultSizesOfAByzantineFaultTolerantProtocolTolerateAFault() {
-        assertThat(ScenarioSpace.of(Tolerant.class.getAnnotation(Simulated.class)).sizes())
+        assertThat(ScenarioSpace.of(Tolerant.class.getAnnotation(Simulated.class))
+                        .sizes())
                 .containsExactly(4, 4, 4, 4, 4, 5, 5, 5, 6, 7);
     }
 

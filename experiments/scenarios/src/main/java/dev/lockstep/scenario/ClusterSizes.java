@@ -51,8 +51,7 @@ public record ClusterSizes(Protocol<?> protocol, Record options) {
 
     /** Returns whether the protocol runs with this size, but needs another to tolerate a Byzantine replica. */
     public boolean isTooSmallForByzantine(int size) {
-        return size >= protocol.fewestReplicas()
-                && size < smallestByzantine().orElse(0);
+        return size >= protocol.fewestReplicas() && size < smallestByzantine().orElse(0);
     }
 
     private OptionalInt tolerating(int byzantine, int from) {

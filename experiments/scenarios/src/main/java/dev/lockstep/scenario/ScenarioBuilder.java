@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.protocol.Protocol;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.UnsetFields;
@@ -11,6 +10,7 @@ import dev.lockstep.host.CostModel;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Routing;

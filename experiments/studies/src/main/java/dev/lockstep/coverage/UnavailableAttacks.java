@@ -54,7 +54,8 @@ public final class UnavailableAttacks {
      * @param isSizeFixed whether no run could be larger than the scenario
      * @param exclusion how the caller's own settings exclude these faults, with the remedy; null if they do not
      */
-    public List<String> withoutByzantineFaults(boolean isSizeFixed, @Nullable String exclusion, Collection<String> sent) {
+    public List<String> withoutByzantineFaults(
+            boolean isSizeFixed, @Nullable String exclusion, Collection<String> sent) {
         String reason;
         if (!isTolerant()) {
             reason = protocol.behaviours().isEmpty() ? null : "survivedByzantine is 0 at every size; override it";
@@ -81,7 +82,8 @@ public final class UnavailableAttacks {
         List<String> lines = new ArrayList<>();
         ProtocolTypes types = ProtocolTypes.of(scenario.protocol());
         if (scenario.groups() > 1 && !protocol.behaviours().isEmpty()) {
-            lines.add("the protocol's own behaviours and MessageSchema do not apply with groups; also test with groups=1");
+            lines.add(
+                    "the protocol's own behaviours and MessageSchema do not apply with groups; also test with groups=1");
         } else {
             lines.addAll(ofSchema(types.ownMessages(sent)));
         }
@@ -112,16 +114,18 @@ public final class UnavailableAttacks {
 
     private List<String> ofSchema(List<Class<?>> messages) {
         if (lacksSchema()) {
-            return List.of("without a MessageSchema, messages between replicas cannot be altered, only resent, and equivocation"
- + " is limited to what two correct instances send; extend BftProtocol, or return"
-                    + " StructuralMutation.of(schema) from behaviours()");
+            return List.of(
+                    "without a MessageSchema, messages between replicas cannot be altered, only resent, and equivocation"
+                            + " is limited to what two correct instances send; extend BftProtocol, or return"
+                            + " StructuralMutation.of(schema) from behaviours()");
         }
         MessageSchema schema;
         try {
             Cluster cluster = new Cluster(sizes.atLeast(scenario.nodes()), scenario.clients());
             schema = mutation().orElseThrow().schema(new RecordingContext(0), cluster);
         } catch (RuntimeException needsRunningNode) {
-            return List.of("the MessageSchema could not be inspected outside a run, and may omit messages: " + needsRunningNode);
+            return List.of("the MessageSchema could not be inspected outside a run, and may omit messages: "
+                    + needsRunningNode);
         }
         return Stream.concat(
                         copiedWhole(
@@ -143,6 +147,7 @@ public final class UnavailableAttacks {
                 .toList();
         return names.isEmpty()
                 ? Stream.empty()
-                : Stream.of("messages of type " + String.join(", ", names) + " can only be copied, not altered: " + reason);
+                : Stream.of(
+                        "messages of type " + String.join(", ", names) + " can only be copied, not altered: " + reason);
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import java.util.Locale;
 import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -14,6 +13,7 @@ import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.explore.generate.TimeoutScale;
@@ -11,6 +10,7 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -80,7 +80,9 @@ public final class StartingPoint {
                 HALF,
                 new WriteMix(1, 0, 0, 0),
                 new ValueSize.Fixed(new ByteSize(VALUE_BYTES)));
-        return defaults.toBuilder().description(SMALL_SCOPE).nodes(ClusterSizes.of(defaults).atLeast(MIN_REPLICAS))
+        return defaults.toBuilder()
+                .description(SMALL_SCOPE)
+                .nodes(ClusterSizes.of(defaults).atLeast(MIN_REPLICAS))
                 .clients(1)
                 .network(NetworkConfig.defaults()
                         .withOrdering(LinkOrdering.DATAGRAM)

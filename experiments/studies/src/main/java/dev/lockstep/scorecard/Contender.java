@@ -1,17 +1,17 @@
 package dev.lockstep.scorecard;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.coverage.UnavailableAttacks;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.lockstep.scorecard;
 
-import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -87,7 +87,8 @@ public final class ScorecardBuilder {
     private ScorecardBuilder add(String column, Protocol<?> protocol) {
         require(protocols.put(column, protocol) == null, "protocol " + column + " is named twice");
         if (!hasOwnEnvironment) {
-            environment = environment.toBuilder().nodes(raised(environment.nodes())).build();
+            environment =
+                    environment.toBuilder().nodes(raised(environment.nodes())).build();
         }
         return this;
     }
@@ -156,7 +157,9 @@ public final class ScorecardBuilder {
     public ScorecardPlan build() {
         require(protocols.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
         protocols.forEach(this::requireOperations);
-        List<Integer> sizes = ownSizes != null ? ownSizes : DEFAULT_SIZES.stream().map(this::raised).distinct().toList();
+        List<Integer> sizes = ownSizes != null
+                ? ownSizes
+                : DEFAULT_SIZES.stream().map(this::raised).distinct().toList();
         // one trial without faults, one of capacity, and one for each size and disruption
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>();

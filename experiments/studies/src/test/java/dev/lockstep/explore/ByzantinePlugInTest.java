@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.MessageSchema;
@@ -27,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +43,12 @@ class ByzantinePlugInTest {
     static void register(@TempDir Path directory) throws IOException {
         Files.write(
                 Files.createDirectories(directory.resolve("META-INF/services")).resolve(Protocol.class.getName()),
-                Stream.of(Bare.class, Partial.class, Fast.class, Trusting.class).map(Class::getName).toList());
-        Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {directory.toUri().toURL()}, ORIGINAL));
+                Stream.of(Bare.class, Partial.class, Fast.class, Trusting.class)
+                        .map(Class::getName)
+                        .toList());
+        Thread.currentThread()
+                .setContextClassLoader(
+                        new URLClassLoader(new URL[] {directory.toUri().toURL()}, ORIGINAL));
     }
 
     @AfterAll
@@ -80,7 +84,8 @@ class ByzantinePlugInTest {
     void eachReasonForRunsWithoutByzantineFaultsIsReported() {
         assertThat(note("trusting", StrategyName.GUIDED)).contains("survivedByzantine is 0 at every size");
         assertThat(note("bare", StrategyName.GUIDED, "nodes=3")).contains("with nodes=3; use nodes=4");
-        assertThat(note("pbft", StrategyName.GUIDED, "faultModel.except=[byzantine]")).contains("faultModel excludes");
+        assertThat(note("pbft", StrategyName.GUIDED, "faultModel.except=[byzantine]"))
+                .contains("faultModel excludes");
         assertThat(note("pbft", StrategyName.GUIDED, "faults=[]")).contains("the faults are pinned");
         assertThat(note("pbft", StrategyName.EXHAUSTIVE)).contains("strategy exhaustive adds none");
     }
@@ -93,10 +98,13 @@ class ByzantinePlugInTest {
 
     @Test
     void runsWithGroupsUseOnlyTheGenericBehaviours() {
-        Scenario grouped = ScenarioTree.of(StartingPoint.of("pbft")).with(List.of("groups=2", "nodes=8", "clients=2")).bind();
+        Scenario grouped = ScenarioTree.of(StartingPoint.of("pbft"))
+                .with(List.of("groups=2", "nodes=8", "clients=2"))
+                .bind();
         Strategy strategy = StrategyName.SHORT.on(grouped, Pins.NONE);
 
-        assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> strategy.draft(seed).builder().get().scenario()))
+        assertThat(LongStream.rangeClosed(1, 20)
+                        .mapToObj(seed -> strategy.draft(seed).builder().get().scenario()))
                 .anyMatch(UnavailableAttacks::listsByzantineFault);
     }
 
@@ -121,7 +129,9 @@ class ByzantinePlugInTest {
 
         assertThat(nodes(plan)).containsExactly(6, 6);
         assertThat(plan.sizes()).containsExactly(6, 7, 16);
-        assertThat(nodes(new ScorecardBuilder(List.of("bare", "fast")).tolerating(1).build()))
+        assertThat(nodes(new ScorecardBuilder(List.of("bare", "fast"))
+                        .tolerating(1)
+                        .build()))
                 .containsExactly(4, 6);
     }
 
@@ -152,7 +162,8 @@ class ByzantinePlugInTest {
     }
 
     private static List<String> notes(String protocol, StrategyName strategy, String... pins) {
-        Scenario scenario = ScenarioTree.of(StartingPoint.of(protocol)).with(List.of(pins)).bind();
+        Scenario scenario =
+                ScenarioTree.of(StartingPoint.of(protocol)).with(List.of(pins)).bind();
         return new HuntPlan(scenario, new Pins(List.of(pins)), strategy, Seeds.range(1, 1), null, 1, 0, 1)
                 .unavailableAttacks(Trail.NONE.hunt());
     }

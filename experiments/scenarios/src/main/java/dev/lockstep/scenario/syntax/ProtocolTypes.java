@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.syntax;
 
-import java.util.Collection;
-import java.util.regex.Pattern;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
@@ -14,6 +12,7 @@ import dev.lockstep.protocol.QuorumRpc;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.scenario.Protocols;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +89,8 @@ public final class ProtocolTypes {
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
         ownMessages = messages.stream()
-                .filter(file -> !file.isAbstract() && !SHARED_MESSAGE.matcher(file.name()).matches())
+                .filter(file -> !file.isAbstract()
+                        && !SHARED_MESSAGE.matcher(file.name()).matches())
                 .toList();
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
             computed.addAll(List.of(TriggerPoint.SEND, TriggerPoint.RECEIVE));
@@ -151,7 +152,9 @@ public final class ProtocolTypes {
      * yet.
      */
     private boolean isUnused(String name, Class<?> family) {
-        return namePrefixes.stream().flatMap(prefix -> load(prefix + name).stream()).anyMatch(type -> family.isAssignableFrom(type) && !type.isInterface());
+        return namePrefixes.stream()
+                .flatMap(prefix -> load(prefix + name).stream())
+                .anyMatch(type -> family.isAssignableFrom(type) && !type.isInterface());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.fault.FaultType;
@@ -11,6 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -76,7 +76,8 @@ public final class ClusterGenerator {
         this.isLossy = pins.has("network") && !environment.synchronousHop().equals(Optional.of(environment.hop()));
         this.catalogs = FaultCatalog.Factory.probing(idle);
         this.pins = pins;
-        this.groupSizes = ClusterSizes.of(base).generated(base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES);
+        this.groupSizes =
+                ClusterSizes.of(base).generated(base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES);
     }
 
     /** Returns the user's scenario, which runs instead of a generated one that conflicts with a pin. */
@@ -253,8 +254,7 @@ public final class ClusterGenerator {
 
     /** Returns the possible sizes in ascending order, each repeated in proportion to its weight. */
     private List<Cluster> sizes(KeyedDraw draw) {
-        List<Cluster> allowed = allowed(groupSizes,
-                draw.oneOf("clients", List.of(1, 2, 4)));
+        List<Cluster> allowed = allowed(groupSizes, draw.oneOf("clients", List.of(1, 2, 4)));
         return allowed.isEmpty() ? List.of(base.cluster()) : allowed;
     }
 
