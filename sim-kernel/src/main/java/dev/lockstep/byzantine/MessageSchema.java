@@ -127,7 +127,7 @@ public final class MessageSchema {
                 .findFirst()
                 .orElse(null);
         return type.isRecord()
-                ? first == null && type.getRecordComponents().length > 0
+                ? first == null && !RecordType.of(type).fields().isEmpty()
                 : !type.isEnum() && (first == null || first instanceof Unsigned || first instanceof Signed);
     }
 
