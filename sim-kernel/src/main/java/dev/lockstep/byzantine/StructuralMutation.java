@@ -69,7 +69,9 @@ public final class StructuralMutation implements ByzantineBehaviour {
         return new Mutating(schema(context, cluster), cluster.replicas(), RuntimeFeature.SIGNATURE_RULE.isIn(context));
     }
 
-    MessageSchema schema(NodeContext context, Cluster cluster) {
+    /** Returns the schema of a node. */
+    @Internal
+    public MessageSchema schema(NodeContext context, Cluster cluster) {
         return schemas.apply(context, cluster);
     }
 

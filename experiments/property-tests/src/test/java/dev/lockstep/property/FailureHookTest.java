@@ -84,6 +84,12 @@ class FailureHookTest {
     }
 
     @Test
+    void aPropertySaysThatItsKindsExcludeByzantineFaults() {
+        assertThat(run(Broken.OnlyCrashes.class).printed())
+                .contains("note: no Byzantine faults were generated", "add FaultKind.OTHER");
+    }
+
+    @Test
     void fieldsCanBeFixedAndWhatIsDrawnIsCounted() {
         PropertyRun run = run(Broken.FixedAndCounted.class);
 
