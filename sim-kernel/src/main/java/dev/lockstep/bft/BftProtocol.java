@@ -61,7 +61,7 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
                         Signed.class,
                         Signed::signer,
                         own -> own.signature().scheme().signAs(node, own.value()))
-                .opaque(Digest.class)
+                .digest(Digest.class, Digest::new)
                 .unsignedOtherwise();
     }
 

@@ -41,8 +41,12 @@ final class Equivocation extends TwinBehaviour {
 
     @Override
     TwinRouter router(NodeContext context, Misbehaviour fault, Compromises compromises) {
-        Variants variants =
-                mutation == null ? null : new Variants(mutation.schema(context, compromises.cluster()), context.id());
+        Variants variants = mutation == null
+                ? null
+                : new Variants(
+                        mutation.schema(context, compromises.cluster()),
+                        context.id(),
+                        compromises.cluster().replicas());
         return new Router(fault, compromises, variants);
     }
 

@@ -1,9 +1,12 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -96,10 +99,10 @@ public final class MessageSchema {
         return with(new Fixed(type, value -> signer.applyAsInt(type.cast(value))));
     }
 
-    /** Declares records that are only copied whole, like undeclared ones, although a later declaration covers them. */
+    /** Declares the type that holds the content hash of a message. Mutation replaces it whole, and any node can compute one. */
     @Internal
-    public MessageSchema opaque(Class<?> type) {
-        return with(new Opaque(type));
+    public <T extends Message> MessageSchema digest(Class<T> type, LongFunction<T> ofHash) {
+        return with(new Digests(type, ofHash::apply));
     }
 
     /** Declares all remaining records {@linkplain #unsigned unsigned}. */
@@ -113,7 +116,7 @@ public final class MessageSchema {
     Declaration of(Object value) {
         for (Declaration declaration : declarations) {
             if (declaration.type().isInstance(value)) {
-                return declaration instanceof Opaque ? null : declaration;
+                return declaration instanceof Digests ? null : declaration;
             }
         }
         return null;
@@ -138,6 +141,20 @@ public final class MessageSchema {
             return converted.toParts().apply(value);
         }
         return value instanceof Record parts ? parts : null;
+    }
+
+    /** Returns a number or digest with its content hash replaced as mapped; any other value unchanged. */
+    Object rehash(Object value, Map<Long, Long> hashes) {
+        if (value instanceof Long hash) {
+            return hashes.getOrDefault(hash, hash);
+        }
+        for (Declaration declaration : declarations) {
+            if (declaration instanceof Digests digests && digests.type.isInstance(value)) {
+                Long replacement = hashes.get(((Message) value).contentHash());
+                return replacement == null ? value : digests.ofHash.apply(replacement);
+            }
+        }
+        return value;
     }
 
     /** Returns the node that has signed a value, or {@code otherwise} if it is not declared to be signed. */
@@ -226,5 +243,5 @@ public final class MessageSchema {
     /** A type whose values never change. {@code signer} is null unless they are signatures. */
     record Fixed(Class<?> type, @Nullable ToIntFunction<Object> signer) implements Declaration {}
 
-    private record Opaque(Class<?> type) implements Declaration {}
+    private record Digests(Class<?> type, LongFunction<Message> ofHash) implements Declaration {}
 }

@@ -29,10 +29,12 @@ final class MutationCorpus {
     /** The maximum number of elements examined per container; longer containers are sampled. */
     private static final int MAX_ELEMENTS = 8;
 
+    private static final int LATEST = 4;
     private static final int FILTER_BITS = 1 << 16;
 
     private final MessageSchema schema;
     private final boolean usesTypeArguments;
+    private final boolean prefersLatest;
     private final Map<Object, Pool> pools = new HashMap<>();
     /** Whole messages that this node sent, or received from a replica. */
     private final Map<Object, Pool> messages = new HashMap<>();
@@ -51,8 +53,10 @@ final class MutationCorpus {
      * Creates an empty corpus.
      *
      * @param usesTypeArguments whether a {@code Signed<Vote>} and a {@code Signed<Proposal>} count as different types
+     * @param prefersLatest whether half of the samples are among the last few values, which belong to the current height
      */
-    MutationCorpus(MessageSchema schema, boolean usesTypeArguments) {
+    MutationCorpus(MessageSchema schema, boolean usesTypeArguments, boolean prefersLatest) {
+        this.prefersLatest = prefersLatest;
         this.schema = schema;
         this.usesTypeArguments = usesTypeArguments;
     }
@@ -96,9 +100,9 @@ final class MutationCorpus {
         return (Message) sample(messages, typeOf(message), bits);
     }
 
-    private static @Nullable Object sample(Map<Object, Pool> pools, Object key, long bits) {
+    private @Nullable Object sample(Map<Object, Pool> pools, Object key, long bits) {
         Pool pool = pools.get(key);
-        return pool == null ? null : pool.sample(bits);
+        return pool == null ? null : prefersLatest && (bits & 4) == 0 ? pool.sampleLatest(bits) : pool.sample(bits);
     }
 
     /** Returns a whole message of a class that only replicas send to replicas, or null. */
@@ -232,6 +236,10 @@ final class MutationCorpus {
 
         Object sample(long bits) {
             return ((bits & 1) == 0 ? recent : reservoir).get((int) Draws.below(bits, recent.size()));
+        }
+
+        Object sampleLatest(long bits) {
+            return recent.get((int) ((count - 1 - Draws.below(bits, Math.min(LATEST, count))) % POOL_HALF));
         }
 
         boolean contains(Object value) {

@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ByzantineBehaviour;
@@ -38,8 +39,8 @@ final class Outdated implements ByzantineBehaviour {
 
             @Override
             public void onSend(Outbox outbox, int to, Message message) {
-                List<Message> history =
-                        sent.computeIfAbsent(message.getClass().getName() + " to " + to, unseen -> new ArrayList<>());
+                List<Message> history = sent.computeIfAbsent(
+                        Envelope.open(message).getClass().getName() + " to " + to, unseen -> new ArrayList<>());
                 history.add(message);
                 if (history.size() > HISTORY_SIZE) {
                     history.remove(0);

@@ -117,7 +117,7 @@ public final class StructuralMutation implements ByzantineBehaviour {
         Mutating(MessageSchema schema, int replicas, boolean usesTypeArguments) {
             this.schema = schema;
             this.replicas = replicas;
-            corpus = new MutationCorpus(schema, usesTypeArguments);
+            corpus = new MutationCorpus(schema, usesTypeArguments, false);
         }
 
         @Override

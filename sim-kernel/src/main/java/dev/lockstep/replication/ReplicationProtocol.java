@@ -236,12 +236,12 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
     }
 
     @Override
-    public QuorumRule quorumRule(O options, Cluster cluster) {
+    public @Nullable QuorumRule quorumRule(O options, Cluster cluster) {
         return membership(options, cluster);
     }
 
     @Override
-    public LivenessRule livenessRule(O options, Cluster cluster) {
+    public @Nullable LivenessRule livenessRule(O options, Cluster cluster) {
         return membership(options, cluster);
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.EquivocationStrategy;
 import dev.lockstep.explore.generate.RoundsGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.generate.UpgradeGenerator;
@@ -88,6 +89,9 @@ public enum StrategyName {
         // plain nodes are so cheap that many short runs find more
         if (new RoundsPlanner(clusters).obstacle().isEmpty() && new RoundsGenerator(clusters).hasThreads()) {
             families.add(RunFamily.ROUNDS);
+        }
+        if (!clusters.hasPinnedFaults() && new EquivocationStrategy(clusters).isPossible()) {
+            families.add(RunFamily.EQUIVOCATION);
         }
         return families;
     }

@@ -4,104 +4,39 @@ import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Generates the Byzantine faults of long runs. In most runs that have them, as many replicas as the protocol tolerates
- * are Byzantine to the end. In the others, single behaviours are active in a few windows.
+ * Generates Byzantine faults. In most runs that have them, as many replicas as the protocol tolerates are Byzantine from start to end,
+ * with structural mutation, equivocation or a mixture of the protocol's behaviours. In the others, single behaviours are active in a few windows.
  */
 final class ByzantineFaultGenerator {
 
     private static final double HALF = 0.5;
+    private static final String ALL_BEHAVIOURS = "medley";
+    /** The fraction of Byzantine runs that use structural mutation. Half of the rest have another behaviour throughout. */
+    private static final double STRUCTURAL = 0.4;
     // in units of the shortest timeout
     private static final int LONGEST_OUTAGE = 5;
     private static final int SHORTEST_FAULT_PHASE = 20;
 
-    private static final int RESTARTS = 60;
-    private static final int MANY_BEHAVIOURS = 10;
     private static final List<Double> FRACTIONS = List.of(0.1, 0.5, 1.0, 1.0);
-
-    /** The Byzantine faults of a run, with their weights for a protocol that has its own behaviours and for one that has none. */
-    private enum Attack {
-        NONE("", 10, 5),
-        INTERMITTENT("", 3, 1),
-        MEDLEY("medley", 3, 0),
-        STRUCTURAL(StructuralMutation.NAME, 4, 4),
-        EQUIVOCATION(Behaviours.EQUIVOCATION, 2, 10);
-
-        private final String behaviour;
-        private final int withOwn;
-        private final int withoutOwn;
-
-        Attack(String behaviour, int withOwn, int withoutOwn) {
-            this.behaviour = behaviour;
-            this.withOwn = withOwn;
-            this.withoutOwn = withoutOwn;
-        }
-    }
 
     private final KeyedDraw draw;
     private final Deployment<?> deployment;
-    private final Attack attack;
 
     ByzantineFaultGenerator(KeyedDraw draw, Deployment<?> deployment) {
         this.draw = draw;
         this.deployment = deployment;
-        this.attack = deployment.survivedByzantine() == 0 ? Attack.NONE : draw.oneOf("attack", weighted(deployment));
-    }
-
-    /** A few hand-written behaviours cannot replace the generic attacks, as PBFT's thirty can. */
-    private static List<Attack> weighted(Deployment<?> deployment) {
-        long own = deployment.behaviours().stream()
-                .filter(behaviour -> !behaviour.isForClients() && !(behaviour instanceof StructuralMutation))
-                .count();
-        List<Attack> attacks = new ArrayList<>();
-        for (Attack attack : Attack.values()) {
-            int weight = own >= MANY_BEHAVIOURS ? attack.withOwn : attack.withoutOwn;
-            attacks.addAll(Collections.nCopies(attack == Attack.MEDLEY && own > 0 ? attack.withOwn : weight, attack));
-        }
-        return attacks;
-    }
-
-    /** Returns whether the run has no faults except those of {@link #equivocation}. */
-    boolean isOnlyEquivocation() {
-        return attack == Attack.EQUIVOCATION && draw.happens("only equivocation", 0.8);
-    }
-
-    /**
-     * Returns equivocation with partitions that change every round, and sometimes restarts. Each round is then a new
-     * trial, whereas other faults would leave the cluster without a quorum for most of the run.
-     */
-    FaultSchedule equivocation(Duration from, FaultTiming times) {
-        List<Fault> faults = permanent(from);
-        List<NodeTarget> correct = replicas().stream()
-                .skip(deployment.survivedByzantine())
-                .sorted()
-                .map(NodeTarget::node)
-                .toList();
-        if (draw.happens("round partitions", 0.85)) {
-            faults.add(new LinkFault.RoundPartitions(from, times.healAt().minus(from), correct));
-        }
-        int restarts = draw.happens("restarts", 0.3) ? RESTARTS : 0;
-        for (int i = 0; i < restarts; i++) {
-            Duration at = from.plus(times.healAt().minus(from).multipliedBy(i).dividedBy(restarts));
-            Duration down = times.capped(at, times.brief(draw, "down " + i));
-            faults.add(FaultCatalog.crash(draw.oneOf("restarted " + i, correct), at, down, DiskFate.KEEP));
-        }
-        faults.add(new Fault.Heal(times.healAt()));
-        return new FaultSchedule(new FaultPlan(faults), null, List.of(), null);
     }
 
     /**
@@ -110,50 +45,73 @@ final class ByzantineFaultGenerator {
      */
     List<Fault> permanent(Duration from) {
         List<Fault> faults = new ArrayList<>();
-        if (attack.behaviour.isEmpty()) {
+        if (!isPermanent()) {
             return faults;
         }
-        List<NodeTarget> victims = attack == Attack.EQUIVOCATION || draw.happens("everybody", HALF)
+
+        List<NodeTarget> victims = draw.happens("everybody", HALF)
                 ? List.of()
                 : IntStream.range(0, deployment.cluster().size())
                         .filter(node -> draw.happens("victim " + node, HALF))
                         .mapToObj(NodeTarget::node)
                         .toList();
-        // the generic attacks select their messages themselves
-        double fraction = attack == Attack.MEDLEY ? draw.oneOf("share", FRACTIONS) : 1;
-        // a twin that starts later has only what the protocol stores on disk
-        Duration at = attack == Attack.EQUIVOCATION ? Duration.ZERO : from;
-        for (int replica : replicas().subList(0, deployment.survivedByzantine())) {
-            faults.add(
-                    new NodeFault.Byzantine(NodeTarget.node(replica), at, null, attack.behaviour, fraction, victims));
+        // structural mutation selects its messages itself
+        double fraction = isStructural() ? 1 : draw.oneOf("share", FRACTIONS);
+        String behaviour =
+                isStructural() ? StructuralMutation.NAME : mixesOwn() ? ALL_BEHAVIOURS : Behaviours.EQUIVOCATION;
+        for (NodeTarget replica : replicas().subList(0, deployment.survivedByzantine())) {
+            faults.add(new NodeFault.Byzantine(replica, from, null, behaviour, fraction, victims));
         }
-        if (attack == Attack.STRUCTURAL || (attack == Attack.EQUIVOCATION && draw.happens("outages", 0.25))) {
+        if (isStructural()) {
             faults.addAll(outages(from));
         }
         return faults;
     }
 
-    /** Returns the replicas, with those that become Byzantine first. Replica 0 often is, because it usually leads first. */
-    private List<Integer> replicas() {
-        List<Integer> replicas = new ArrayList<>(
-                IntStream.range(0, deployment.cluster().replicas()).boxed().toList());
-        boolean startsAtLeader = attack == Attack.EQUIVOCATION && draw.happens("first leader", 0.3);
-        replicas.subList(startsAtLeader ? 1 : 0, replicas.size())
-                .sort(Comparator.comparingLong(replica -> draw.bits("liar " + replica)));
-        return replicas;
+    /** Returns the replicas in the order in which they become Byzantine. */
+    List<NodeTarget> replicas() {
+        return IntStream.range(0, deployment.cluster().replicas())
+                .boxed()
+                .sorted(Comparator.comparingLong(replica -> draw.bits("liar " + replica)))
+                .map(NodeTarget::node)
+                .toList();
+    }
+
+    /** Each of the protocol's own behaviours is as likely as the generic equivocation. */
+    private boolean mixesOwn() {
+        return draw.below("own behaviour", ownBehaviours(deployment) + 1) > 0;
+    }
+
+    /** Returns the number of hand-written behaviours for replicas. */
+    static long ownBehaviours(Deployment<?> deployment) {
+        return deployment.behaviours().stream()
+                .filter(behaviour -> !behaviour.isForClients() && !(behaviour instanceof StructuralMutation))
+                .count();
     }
 
     /** Returns the intensity of intermittent Byzantine faults, which the run generates from its seed. */
     ByzantineIntensity intermittent(boolean honestClients) {
-        if (attack == Attack.NONE) {
+        if (!hasByzantineFaults()) {
             return ByzantineIntensity.NONE;
         }
         boolean hasByzantineClients =
                 !honestClients && deployment.cluster().clients() > 0 && draw.happens("lying clients", 0.3);
         return new ByzantineIntensity(
                 0,
-                attack == Attack.INTERMITTENT ? 1 + (int) draw.below("lies", 5) : 0,
+                isPermanent() ? 0 : 1 + (int) draw.below("lies", 5),
                 hasByzantineClients ? 1 + (int) draw.below("lies of clients", 2) : 0);
+    }
+
+    private boolean hasByzantineFaults() {
+        return deployment.survivedByzantine() > 0 && !draw.happens("honest", HALF);
+    }
+
+    private boolean isPermanent() {
+        return isStructural() || (hasByzantineFaults() && draw.happens("always lying", HALF));
+    }
+
+    private boolean isStructural() {
+        return hasByzantineFaults() && draw.happens("structural", STRUCTURAL);
     }
 
     /**

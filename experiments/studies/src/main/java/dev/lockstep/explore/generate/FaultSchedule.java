@@ -81,10 +81,6 @@ record FaultSchedule(
             long seed, KeyedDraw draw, FaultCatalog catalog, Duration from, FaultTiming times, boolean honestClients) {
         Deployment<?> deployment = catalog.deployment();
         Duration healAt = times.healAt();
-        ByzantineFaultGenerator byzantine = new ByzantineFaultGenerator(draw, deployment);
-        if (byzantine.isOnlyEquivocation()) {
-            return byzantine.equivocation(from, times);
-        }
         RandomAdministration administration = administration(draw, deployment, from, healAt);
         boolean hasSustainedDrift = draw.happens(
                 "clocks apart", catalog.toleratedDrift() < 1 ? SUSTAINED_DRIFT_IF_TRUSTED : SUSTAINED_DRIFT);
@@ -94,7 +90,7 @@ record FaultSchedule(
         if (!deployment.roles().names().isEmpty() && draw.happens("successions", FAILOVERS)) {
             return new FailoverGenerator(seed, catalog, times)
                     .from(from, administration != null)
-                    .with(byzantine.permanent(from));
+                    .with(new ByzantineFaultGenerator(draw, deployment).permanent(from));
         }
         boolean hasSlowDisks = random.slows() == 0 && draw.happens("slow disks", 0.2);
         FaultBurstGenerator bursts = new FaultBurstGenerator(seed, catalog, times, hasSlowDisks || random.slows() > 0);
@@ -106,7 +102,7 @@ record FaultSchedule(
         if (hasSlowDisks) {
             faults.addAll(SlowDisks.throughout(draw, deployment.cluster(), times, from));
         }
-        faults.addAll(byzantine.permanent(from));
+        faults.addAll(new ByzantineFaultGenerator(draw, deployment).permanent(from));
         faults.addAll(bursts.faults());
         faults.addAll(new MachineFaultGenerator(draw, catalog, times, from).inAdditionTo(faults, random));
         // a client that requests an administrative action must survive to see its outcome

@@ -28,9 +28,6 @@ public final class SwarmStrategy implements Strategy {
      */
     private static final int FAULT_FREE_EVERY = 10;
 
-    private static final double ONLY_SAFETY = 0.85;
-    private static final int EQUIVOCATION_TIMEOUTS = 100;
-
     private final ClusterGenerator clusters;
     private final ExploredChecks checks;
     private final boolean usesPriorities;
@@ -65,20 +62,6 @@ public final class SwarmStrategy implements Strategy {
         Duration warmUp = PowerFailures.of(cluster, seed).warmUp();
         Duration from = scale.shortest().multipliedBy(2).plus(warmUp);
         Ending ending = generated.isLive() ? ending(seed, draw, model) : Ending.SAFETY_ONLY;
-        if (!usesPriorities
-                && !isFaultFree(seed)
-                && checks.mayOmitLiveness()
-                && !ExploredControllers.needOpenLoop(clusters.base())) {
-            FaultCatalog catalog = clusters.catalogs().of(cluster);
-            ByzantineFaultGenerator byzantine = new ByzantineFaultGenerator(draw, catalog.deployment());
-            if (byzantine.isOnlyEquivocation() && draw.happens("only safety", ONLY_SAFETY)) {
-                FaultTiming times = FaultTiming.of(
-                        cluster, model.environment(), from.plus(scale.longest().multipliedBy(EQUIVOCATION_TIMEOUTS)));
-                FaultSchedule schedule = FocusGroup.of(draw, cluster).place(byzantine.equivocation(from, times));
-                return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, Ending.SAFETY_ONLY)
-                        .scenario((stop, loads) -> List.of(loads.concurrent(scale.shortest(), times.healAt())), null);
-            }
-        }
         // liveness bounds grow with the fault-injection phase, and sustaining load until they expire is expensive
         Duration healAt = from.plus(scale.sample(draw, "trouble", 20, ending.isLoaded() ? 20 : 80));
         FaultTiming times = FaultTiming.of(cluster, model.environment(), healAt);

@@ -8,6 +8,7 @@ import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.Tried;
 import dev.lockstep.explore.enumerate.Enumeration;
 import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.EquivocationStrategy;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
 import dev.lockstep.explore.generate.ShortRunGenerator;
@@ -57,6 +58,7 @@ public final class GuidedStrategy implements Strategy {
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
+    private final EquivocationStrategy equivocation;
     private final RoundsPlanner rounds;
     private final Pins pins;
     private final Corpus corpus;
@@ -86,6 +88,7 @@ public final class GuidedStrategy implements Strategy {
         this.clusters = clusters;
         this.families = families;
         this.swarm = new SwarmStrategy(clusters, false);
+        this.equivocation = new EquivocationStrategy(clusters);
         this.rounds = new RoundsPlanner(clusters);
 
         this.pins = clusters.pins();
@@ -119,6 +122,7 @@ public final class GuidedStrategy implements Strategy {
             case LONG ->
                 clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
             case ROUNDS -> rounds.draft(seed);
+            case EQUIVOCATION -> equivocation.draft(seed);
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
                 Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
@@ -140,6 +144,9 @@ public final class GuidedStrategy implements Strategy {
                 && !clusters.hasApplication()) {
             priorities.replace(RunFamily.ROUNDS, ROUNDS_OF_SERVERS);
         }
+        if (families.contains(RunFamily.EQUIVOCATION) && equivocation.isSecondary()) {
+            priorities.put(RunFamily.EQUIVOCATION, RunFamily.ENUMERATED.priority);
+        }
         if (corpus.isEmpty() || (clusters.hasApplication() && planned <= APPLICATION_RUNS_FIRST)) {
             priorities.remove(RunFamily.MUTATED);
         }
@@ -148,7 +155,7 @@ public final class GuidedStrategy implements Strategy {
 
     private void learn(RunFamily family, long seed, Tried tried) {
         rounds.learn(tried);
-        if (family == RunFamily.ROUNDS) {
+        if (family == RunFamily.ROUNDS || family == RunFamily.EQUIVOCATION) {
             // the faults of such a run fit only its own timing, so it is no parent of mutants
             scheduler.record(family, tried.events(), 0);
             return;
