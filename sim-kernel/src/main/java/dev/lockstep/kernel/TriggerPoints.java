@@ -3,6 +3,7 @@ package dev.lockstep.kernel;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.node.Envelope;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
@@ -28,9 +29,10 @@ final class TriggerPoints {
         }
     }
 
-    /** Reports a point without a peer, using the simple class name of its subject as the type. */
+    /** Reports a point without a peer, using the simple class name of its subject, inside any envelope, as the type. */
     void reach(TriggerPoint point, Object subject, int node, long timeNanos) {
-        reach(point, subject.getClass().getSimpleName(), subject, node, TriggerListener.NO_PEER, timeNanos);
+        Object named = subject instanceof Envelope envelope ? Envelope.open(envelope) : subject;
+        reach(point, named.getClass().getSimpleName(), subject, node, TriggerListener.NO_PEER, timeNanos);
     }
 
     void followUp(HostAction action) {

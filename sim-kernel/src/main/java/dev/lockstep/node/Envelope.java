@@ -18,4 +18,12 @@ public interface Envelope extends Message {
     static Message open(Message message) {
         return message instanceof Envelope envelope ? open(envelope.value()) : message;
     }
+
+    /** Returns the outermost of a message and those inside it that has the type, or else the innermost. */
+    @Internal
+    static Message openUntil(Class<?> type, Message message) {
+        return !type.isInstance(message) && message instanceof Envelope envelope
+                ? openUntil(type, envelope.value())
+                : message;
+    }
 }

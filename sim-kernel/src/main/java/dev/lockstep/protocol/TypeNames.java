@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -80,9 +81,11 @@ public final class TypeNames {
 
     private static Object body(Object sample) {
         if (sample instanceof QuorumRpc.Request request) {
-            return request.body();
+            return body(request.body());
+        } else if (sample instanceof Envelope envelope) {
+            return body(envelope.value());
         }
-        return sample instanceof QuorumRpc.Reply reply ? reply.body() : sample;
+        return sample instanceof QuorumRpc.Reply reply ? body(reply.body()) : sample;
     }
 
     private static List<String> relatives(Class<?> start) {

@@ -2,6 +2,7 @@ package dev.lockstep.testing;
 
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.HostServices;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
@@ -208,6 +209,15 @@ public final class RecordingContext implements NodeContext {
             }
         }
         return messages;
+    }
+
+    /** Returns the messages of the given type that were sent to one node, in order. A signed value counts as a message. */
+    public <M extends Message> List<M> sentTo(int to, Class<M> kind) {
+        return sentTo(to).stream()
+                .map(message -> Envelope.openUntil(kind, message))
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
     }
 
     /** Returns the emitted events, in order. */

@@ -31,7 +31,8 @@ public final class Messages {
     /**
      * A message with its sender and receiver.
      *
-     * @param message the protocol's own object: the body of a {@link QuorumRpc} message, or a hosted library's message
+     * @param message the protocol's own object: the value of a signed message, the body of a {@link QuorumRpc} message,
+     *     or a hosted library's message
      */
     public record Envelope(int from, int to, Object message) {}
 
@@ -77,8 +78,8 @@ public final class Messages {
     }
 
     /**
-     * Selects only messages of the given type, which may also be that of a {@link QuorumRpc} body or of a hosted
-     * library's message.
+     * Selects only messages of the given type, which may also be that of a signed value, of a {@link QuorumRpc} body
+     * or of a hosted library's message.
      */
     public Messages ofType(Class<?> type) {
         return and(" of type " + type.getSimpleName(), arrival -> type.isInstance(as(type, arrival.message())));
@@ -153,15 +154,18 @@ public final class Messages {
     }
 
     private static Object as(Class<?> type, Message message) {
-        return type.isInstance(message) ? message : payload(message);
+        Message opened = dev.lockstep.node.Envelope.openUntil(type, message);
+        return type.isInstance(opened) ? opened : payload(opened);
     }
 
     /** Unwraps the protocol's own message from one of Lockstep's wrappers. */
     static Object payload(Message message) {
         if (message instanceof QuorumRpc.Request request) {
-            return request.body();
+            return payload(request.body());
         } else if (message instanceof QuorumRpc.Reply reply) {
-            return reply.body();
+            return payload(reply.body());
+        } else if (message instanceof dev.lockstep.node.Envelope envelope) {
+            return payload(envelope.value());
         }
         return message instanceof EncodedMessage<?> encoded ? encoded.copy() : message;
     }

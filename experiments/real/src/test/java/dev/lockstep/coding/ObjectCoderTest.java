@@ -3,7 +3,13 @@ package dev.lockstep.coding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.bft.Digest;
+import dev.lockstep.bft.QuorumCertificate;
+import dev.lockstep.bft.SignatureScheme;
+import dev.lockstep.bft.Signed;
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.testing.RecordingContext;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -46,6 +52,19 @@ class ObjectCoderTest {
         Whole read = (Whole) reader.read(writer.write(sent));
         assertThat(read).usingRecursiveComparison().isEqualTo(sent);
         assertThat(read.contentHash()).isEqualTo(sent.contentHash());
+    }
+
+    @Test
+    void signaturesAndCertificatesStayValid() {
+        RecordingContext context = new RecordingContext(0);
+        Signed<Digest> vote = SignatureScheme.BLS.sign(context, new Digest(7));
+        Signed<QuorumCertificate<Digest>> sent =
+                SignatureScheme.ED25519.sign(context, new QuorumCertificate<>(vote.value(), List.of(vote.signature())));
+
+        Signed<?> read = (Signed<?>) reader.read(writer.write(sent));
+
+        assertThat(read).isEqualTo(sent);
+        assertThat(read.verify(context, new Cluster(4, 0))).isTrue();
     }
 
     @Test

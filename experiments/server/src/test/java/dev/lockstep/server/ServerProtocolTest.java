@@ -479,4 +479,9 @@ final class ServerProtocolTest {
         assertThat(samples).extracting(ServerOptions::shortTransfers).contains(0, 4);
         assertThat(samples).extracting(protocol::simplest).containsOnly(options);
     }
+
+    @Test
+    void partitionsByRoundAreRejected() {
+        assertThatThrownBy(() -> toy("faults=[roundPartitions: {at: 1s}]")).hasMessageContaining("segments of sockets");
+    }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.scenario.syntax;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -44,7 +45,10 @@ public final class ProtocolTypes {
     private static final List<String> WRAPPERS = List.of(
             ProtocolCode.name(QuorumRpc.Request.class),
             ProtocolCode.name(QuorumRpc.Reply.class),
-            "dev/lockstep/byzantine/ToSecond");
+            ProtocolCode.name(Envelope.class));
+
+    /** The packages whose messages are accepted but not suggested, because they are usually parts of other messages. */
+    private static final List<String> PARTS = List.of("dev/lockstep/bft/", "dev/lockstep/byzantine/");
 
     /** The name prefixes of JDK classes whose instances a node may store without mentioning the class. */
     private static final List<String> JDK_VALUES = List.of(
@@ -80,7 +84,12 @@ public final class ProtocolTypes {
         hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
                 || code.classes().stream().anyMatch(file -> APPLICATION_CLASSES.contains(file.name()));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
-        messages.removeIf(message -> WRAPPERS.contains(message.name()));
+        List<ClassFile> envelopes = code.subtypes(Envelope.class);
+        messages.removeIf(message -> WRAPPERS.contains(message.name()) || envelopes.contains(message));
+        // a node sends its tasks only to itself
+        if (messages.removeIf(message -> message.name().equals("dev/lockstep/hosting/HostedTask"))) {
+            computed.add(TriggerPoint.RECEIVE);
+        }
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
             computed.addAll(List.of(TriggerPoint.SEND, TriggerPoint.RECEIVE));
         }
@@ -88,8 +97,11 @@ public final class ProtocolTypes {
         if (timers.stream().anyMatch(timer -> timer.methods().contains("name"))) {
             computed.add(TriggerPoint.TIMEOUT);
         }
-        declare(TriggerPoint.SEND, simpleNames(messages));
-        declare(TriggerPoint.RECEIVE, simpleNames(messages));
+        List<ClassFile> suggested = messages.stream()
+                .filter(file -> PARTS.stream().noneMatch(file.name()::startsWith))
+                .toList();
+        declare(TriggerPoint.SEND, simpleNames(suggested));
+        declare(TriggerPoint.RECEIVE, simpleNames(suggested));
         List<ClassFile> events = code.subtypes(ProtocolEvent.class);
         declare(TriggerPoint.EMIT, simpleNames(events));
         Stream.concat(messages.stream(), events.stream())
@@ -144,7 +156,7 @@ public final class ProtocolTypes {
         return namePrefixes.stream().anyMatch(prefix -> {
             try {
                 Class<?> type = Class.forName(prefix + name, false, loader);
-                return family.isAssignableFrom(type) && !type.isInterface();
+                return family.isAssignableFrom(type) && !type.isInterface() && !Envelope.class.isAssignableFrom(type);
             } catch (ClassNotFoundException | LinkageError absent) {
                 return false;
             }
