@@ -1,6 +1,7 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.byzantine.RecordType.Generic;
 import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Draws;
@@ -39,6 +40,7 @@ final class MutationCorpus {
     /** Whole messages that this node sent, or received from a replica. */
     private final Map<Object, Pool> messages = new HashMap<>();
 
+    private final List<Generic> generics = new ArrayList<>();
     private final List<Object> typesFromReplicas = new ArrayList<>();
     private final Set<Object> typesFromClients = new HashSet<>();
     /** A Bloom filter of the lists of messages that arrived inside other messages. */
@@ -82,16 +84,22 @@ final class MutationCorpus {
     /** Returns a value of a field's declared type that was seen in a similar field, or null. */
     @Nullable
     Object sample(Field field, long bits) {
-        return sample(
-                pools,
-                key(field.name(), usesTypeArguments && field.generic() != null ? field.generic() : field.type()),
-                bits);
+        Generic declared = usesTypeArguments ? field.generic() : null;
+        if (declared == null) {
+            return sample(pools, key(field.name(), field.type()), bits);
+        }
+        List<Generic> types = generics.stream().filter(declared::includes).toList();
+        return types.isEmpty()
+                ? null
+                : sample(pools, types.get((int) Draws.below(Mix.mix64(bits), types.size())), bits);
     }
 
-    /** Returns a value of the same type as the given one that was seen in a similar field, or null. */
+    /** Returns a value that can replace the given one and was seen in a similar field, or null. */
     @Nullable
     Object sampleLike(Field field, Object value, long bits) {
-        return sample(pools, key(field.name(), typeOf(value)), bits);
+        return usesTypeArguments && field.generic() != null
+                ? sample(field, bits)
+                : sample(pools, key(field.name(), typeOf(value)), bits);
     }
 
     /** Returns a whole message of the same type, or null. */
@@ -152,7 +160,11 @@ final class MutationCorpus {
             indexElements(name, elements, isReceived);
             return;
         }
-        pools.computeIfAbsent(key(name, typeOf(value)), unseen -> new Pool()).add(value);
+        Object key = key(name, typeOf(value));
+        pools.computeIfAbsent(key, unseen -> new Pool()).add(value);
+        if (key instanceof Generic generic && !generics.contains(generic)) {
+            generics.add(generic);
+        }
         Record parts = value instanceof Number ? null : schema.partsOf(value);
         if (parts != null) {
             RecordType type = RecordType.of(parts);
