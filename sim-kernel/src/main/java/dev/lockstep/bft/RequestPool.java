@@ -101,6 +101,9 @@ public final class RequestPool {
     /** Returns whether a client has signed each request. Charges the node only for those that are not in the pool. */
     public boolean verify(NodeContext context, Batch batch) {
         for (Signed<Request> request : batch.requests()) {
+            if (Signed.as(Request.class, request) == null) {
+                return false; // type arguments are erased, so a Byzantine proposer can insert any signed value
+            }
             boolean isKnown = request.equals(pending.get(Id.of(request)));
             if (!isKnown && !(cluster.isClient(request.signer()) && request.verify(context))) {
                 return false;

@@ -41,6 +41,11 @@ public final class Votes<T extends Message> {
         return tally != null && vote.signer() >= 0 && tally.signers.get(vote.signer());
     }
 
+    /** Returns whether this replica is counted for any value. Ignoring its further votes bounds the memory that it can use. */
+    public boolean hasVoted(int replica) {
+        return replica >= 0 && voters.get(replica);
+    }
+
     /** Returns the number of replicas that voted for this value. */
     public int count(T value) {
         Tally tally = tallies.get(value);

@@ -119,7 +119,7 @@ final class WorkloadGenerator {
         int outstanding = Math.max(1, MAX_OUTSTANDING / 2 * cluster.groups() / Math.max(1, cluster.clients()));
         Duration affordable = Duration.ofMillis((long) (1_000 * outstanding * cluster.clients() / maxRate(stop)));
         Duration think = times.scale().sample(draw, "concurrent think time", 0.5, 1);
-        return new ClosedLoop(outstanding, Comparators.max(think, affordable), start, stop, operations());
+        return new ClosedLoop(outstanding, Comparators.max(think, affordable), start, stop, mix(3, 0.5, 20));
     }
 
     private double perSecond(int perTimeout) {
