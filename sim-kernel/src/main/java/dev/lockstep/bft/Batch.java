@@ -1,5 +1,7 @@
 package dev.lockstep.bft;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Displayed;
 import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.replication.ClientMessage.Request;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.List;
  *
  * @param requests the requests in the order of their execution, each signed by its client
  */
-public record Batch(List<Signed<Request>> requests) implements RecordMessage {
+public record Batch(List<Signed<Request>> requests) implements RecordMessage, Displayed {
 
     /** The batch without requests. */
     public static final Batch EMPTY = new Batch(List.of());
@@ -22,5 +24,19 @@ public record Batch(List<Signed<Request>> requests) implements RecordMessage {
     /** Returns whether there are no requests. */
     public boolean isEmpty() {
         return requests.isEmpty();
+    }
+
+    /** Returns the operations. A request that is not validly signed is shown in full. */
+    @Override
+    @Internal
+    public Object displayed() {
+        return requests.stream()
+                .map(request -> request.isAuthentic() ? request.value().operation() : request)
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return displayed().toString();
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.bft;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Displayed;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
@@ -15,7 +17,7 @@ import java.util.List;
  * @param value the vote that the replicas are claimed to have signed
  * @param signatures the proof of that claim
  */
-public record QuorumCertificate<T extends Message>(T value, List<Signature> signatures) implements Message {
+public record QuorumCertificate<T extends Message>(T value, List<Signature> signatures) implements Message, Displayed {
 
     /** Copies the list. */
     public QuorumCertificate {
@@ -60,5 +62,27 @@ public record QuorumCertificate<T extends Message>(T value, List<Signature> sign
                 + (signatures.isEmpty()
                         ? 0
                         : signatures.get(0).scheme().certificateBytes(signatures.size(), highestSigner));
+    }
+
+    @Override
+    @Internal
+    public Object displayed() {
+        return value;
+    }
+
+    @Override
+    @Internal
+    public String remark() {
+        long hash = value.contentHash();
+        List<Integer> signers = signatures.stream().map(Signature::signer).toList();
+        String problem = signatures.stream().anyMatch(signature -> !signature.covers(hash))
+                ? " (INVALID: a signature is of another value)"
+                : signers.stream().distinct().count() < signers.size() ? " (INVALID: a signer is repeated)" : "";
+        return "certified by " + signers + problem;
+    }
+
+    @Override
+    public String toString() {
+        return value + " " + remark();
     }
 }

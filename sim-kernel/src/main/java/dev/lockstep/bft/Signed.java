@@ -1,5 +1,6 @@
 package dev.lockstep.bft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -53,5 +54,19 @@ public record Signed<T extends Message>(T value, int signer, Signature signature
     @Override
     public long contentHash() {
         return Mix.mix(Mix.mix(value.contentHash(), signer), signature.componentHash());
+    }
+
+    @Override
+    @Internal
+    public String remark() {
+        String problem = signature.signer() != signer
+                ? " (INVALID: the signature is by " + signature.signer() + ")"
+                : isAuthentic() ? "" : " (INVALID: the signature is of another value)";
+        return "signed by " + signer + problem;
+    }
+
+    @Override
+    public String toString() {
+        return value + " " + remark();
     }
 }

@@ -38,7 +38,6 @@ public final class Debugger implements AutoCloseable {
     private final long seed;
     private final @Nullable Violation expected;
     private final Digests digests = new Digests(this::unreadMessages);
-    private final EventWords words;
 
     /** The last event whose message was passed to {@link #digests}. */
     private long lastRead;
@@ -51,7 +50,6 @@ public final class Debugger implements AutoCloseable {
         this.scenario = scenario;
         this.seed = seed;
         this.expected = expected;
-        this.words = EventWords.of(scenario, digests);
         this.execution = newExecution();
     }
 
@@ -180,7 +178,7 @@ public final class Debugger implements AutoCloseable {
     /** Returns the display name of a node. */
     @Internal
     public String name(int node) {
-        return words.name(node);
+        return execution.words().name(node);
     }
 
     /** Returns the nodes of the run. */
@@ -192,7 +190,19 @@ public final class Debugger implements AutoCloseable {
     /** Describes an event with its content. */
     @Internal
     public String describe(Dispatch dispatch) {
-        return words.describe(dispatch);
+        return execution.words().describe(dispatch);
+    }
+
+    /** Describes what Byzantine nodes did to the messages of an event, as far as the run has been executed. */
+    @Internal
+    public List<String> deviations(Dispatch dispatch) {
+        return execution.words().deviations(dispatch);
+    }
+
+    /** Describes the Byzantine behaviours of a node after the current event; empty if it has none. */
+    @Internal
+    public String behaviours(int node) {
+        return execution.words().behaviours(node, event);
     }
 
     /** Formats a message or another value. */
@@ -276,7 +286,7 @@ public final class Debugger implements AutoCloseable {
     }
 
     RunExecution newExecution() {
-        return new RunExecution(scenario, seed, words, dispatch -> {});
+        return new RunExecution(scenario, seed, digests, dispatch -> {});
     }
 
     private List<Object> unreadMessages() {
@@ -302,6 +312,6 @@ public final class Debugger implements AutoCloseable {
 
     private void rewind(Consumer<Dispatch> before) {
         execution.close();
-        execution = new RunExecution(scenario, seed, words, before);
+        execution = new RunExecution(scenario, seed, digests, before);
     }
 }

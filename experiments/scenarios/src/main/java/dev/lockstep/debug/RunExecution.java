@@ -1,5 +1,7 @@
 package dev.lockstep.debug;
 
+import dev.lockstep.state.Digests;
+import dev.lockstep.story.DeviationLog;
 import com.google.common.collect.Lists;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeLifecycle;
@@ -33,6 +35,7 @@ final class RunExecution implements DispatchListener, Observer {
     private static final int MAX_CACHED_STEPS = 200_000;
 
     private final Run run;
+    private final DeviationLog deviations = new DeviationLog();
     private final EventWords words;
     private final Consumer<Dispatch> before;
     private final List<Step> steps = new ArrayList<>();
@@ -50,11 +53,16 @@ final class RunExecution implements DispatchListener, Observer {
      *
      * @param before called with each event just before it is dispatched
      */
-    RunExecution(Scenario scenario, long seed, EventWords words, Consumer<Dispatch> before) {
+    RunExecution(Scenario scenario, long seed, Digests digests, Consumer<Dispatch> before) {
         this.before = before;
-        this.words = words;
+        this.words = EventWords.of(scenario, digests, deviations);
         this.run = Runner.prepare(scenario, seed, List.of(this), node -> new SendWatcher(node, sent::add));
         run.simulation().listen(this);
+        run.listenToDeviations(deviations);
+    }
+
+    EventWords words() {
+        return words;
     }
 
     @Override
@@ -63,12 +71,14 @@ final class RunExecution implements DispatchListener, Observer {
             steps.subList(0, MAX_CACHED_STEPS / 2).clear();
         }
         sent.clear();
+        deviations.dispatched(dispatch);
         steps.add(new Step(dispatch, new ArrayList<>()));
         before.accept(dispatch);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        deviations.observe(timeNanos, node, event);
         boolean isFirstStart = event instanceof NodeLifecycle.Started started && !started.restart();
         if (!steps.isEmpty() && !isFirstStart) {
             steps.get(steps.size() - 1).told().add(words.sentence(timeNanos, node, event));

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.byzantine.DeviationListener;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.kernel.Simulation;
@@ -118,6 +119,12 @@ public final class Run {
      */
     public Optional<Duration> healedAt() {
         return engine.healedAt();
+    }
+
+    /** Reports what Byzantine nodes do to a listener, which does not change the run. Call this before the run. */
+    @Internal
+    public void listenToDeviations(DeviationListener listener) {
+        engine.listenToDeviations(listener);
     }
 
     /** Reports the windows of the load to a listener, which does not change the run. Call this before the run. */

@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import java.util.Comparator;
+import dev.lockstep.node.KeyField;
 import com.google.common.primitives.Primitives;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Derived;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * What reflection reveals about a class.
  *
  * @param name its simple name, or that of its supertype if it is anonymous
- * @param fields its readable instance fields, including inherited ones
+ * @param fields its readable instance fields, including inherited ones; key fields first
  * @param hasOwnText whether its author wrote a {@code toString} method
  * @param isValue whether it also has an {@code equals} method, so that its string represents all of its state
  * @param isFinal whether all of its fields are final
@@ -134,6 +136,10 @@ record ClassShape(
         return object instanceof AtomicReference<?> reference ? reference.get() : object;
     }
 
+    static boolean isKey(Field field) {
+        return field.isAnnotationPresent(KeyField.class);
+    }
+
     static @Nullable Object read(Field field, Object owner) {
         try {
             return unboxed(field.get(owner));
@@ -154,9 +160,10 @@ record ClassShape(
                 }
             }
         }
+        fields.sort(Comparator.comparing(field -> !isKey(field)));
         Method toString = type.getMethod("toString");
         boolean isGenerated = type.isRecord() && Modifier.isFinal(toString.getModifiers());
-        boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated;
+        boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated && fields.stream().noneMatch(ClassShape::isKey);
         boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         return new ClassShape(
                 nameOf(type),

@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import dev.lockstep.node.Displayed;
+import dev.lockstep.node.Message;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.hosting.EncodedMessage;
@@ -86,6 +88,37 @@ public final class ContentText {
         return truncated(printer.text.toString(), maxLength);
     }
 
+    /** Returns the type of a message with its key fields, if it has any: {@code Vote[round=2]}. */
+    public static String summary(Message message, Digests digests) {
+        Object content = displayed(message);
+        List<String> keys = ClassShape.of(content).fields().stream()
+                .filter(ClassShape::isKey)
+                .map(field -> field.getName() + "="
+                        + of(field.getName(), ClassShape.read(field, content), MAX_VALUE_LENGTH, digests))
+                .toList();
+        return message.kindName() + (keys.isEmpty() ? "" : keys);
+    }
+
+    /** Returns what the wrappers of a value say about it, such as who signed it. */
+    public static String remarks(Object value) {
+        return value instanceof Displayed wrapper ? (remarks(wrapper.displayed()) + " " + wrapper.remark()).strip() : "";
+    }
+
+    /** Returns the value inside all wrappers. */
+    static Object displayed(Object value) {
+        return value instanceof Displayed wrapper ? displayed(wrapper.displayed()) : value;
+    }
+
+    /** Returns false for a value that is read as a whole: a scalar, an operation, or a digest with its own text. */
+    static boolean hasVisibleParts(Object value) {
+        ClassShape shape = ClassShape.of(value);
+        return !ClassShape.isScalar(value)
+                && !(value instanceof KeyValueOperation)
+                && !shape.isGuest()
+                && !shape.isInfrastructure()
+                && !(shape.hasOwnText() && shape.fields().size() == 1);
+    }
+
     /** Shortens a string to at most this many characters, the last of which is then an ellipsis. */
     public static String truncated(String text, int maxLength) {
         if (text.length() <= maxLength) {
@@ -130,7 +163,12 @@ public final class ContentText {
         ClassShape shape = ClassShape.of(value);
         Iterable<?> elements = ClassShape.elementsOf(value);
         Map<?, ?> map = ClassShape.asMap(value);
-        if (elements != null) {
+        if (digests != null && !field.isEmpty() && value instanceof Message message && hasVisibleParts(value)) {
+            digests.nameOf(message).ifPresent(name -> text.append(name).append(' '));
+        }
+        if (value instanceof Displayed wrapper) {
+            appendDisplayed(field, wrapper);
+        } else if (elements != null) {
             Iterable<?> shown = elements instanceof List<?> list ? abridged(list) : elements;
             appendAll('[', shown, ']', element -> append(field, element));
         } else if (map != null) {
@@ -152,6 +190,20 @@ public final class ContentText {
                 append(component.getName(), ClassShape.read(component, value));
             });
         }
+    }
+
+    /** Shortens the value rather than the remark. */
+    private void appendDisplayed(String field, Displayed wrapper) {
+        int start = text.length();
+        // a wrapper does not count as a level of nesting
+        enclosing.remove(wrapper);
+        append(field, wrapper.displayed());
+        String remark = wrapper.remark().isEmpty() ? "" : " " + wrapper.remark();
+        int room = maxLength - start - remark.length();
+        if (!remark.isEmpty() && room > remark.length()) {
+            text.replace(start, text.length(), truncated(text.substring(start), room));
+        }
+        text.append(remark);
     }
 
     private List<?> abridged(List<?> list) {

@@ -1,5 +1,6 @@
 package dev.lockstep.state;
 
+import java.util.Optional;
 import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Operation;
@@ -32,6 +33,9 @@ public final class Digests {
     private final Supplier<? extends Iterable<?>> newMessages;
     private final Map<Long, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Operation>> contents = new HashMap<>();
+
+    /** For each digest, an object that has it as a field. One without other fields supplies its text. */
+    private final Map<Long, Object> holdersByDigest = new HashMap<>();
 
     /** The number of messages read of each type, or -1 once one had a digest. */
     private final Map<Class<?>, Integer> missesByType = new HashMap<>();
@@ -66,8 +70,20 @@ public final class Digests {
         return contents.getOrDefault(digest, List.of());
     }
 
+    /** Returns the name of the digest of a value, if a message contains that digest. */
+    Optional<String> nameOf(Message value) {
+        newMessages.get().forEach(this::learn);
+        Object holder = holdersByDigest.isEmpty() ? null : holdersByDigest.get(value.contentHash());
+        return Optional.ofNullable(holder)
+                .map(known -> ContentText.hasVisibleParts(known) ? shortName(value.contentHash()) : known.toString());
+    }
+
+    private String shortName(long digest) {
+        return "D" + numbers.computeIfAbsent(digest, first -> numbers.size() + 1);
+    }
+
     String name(long digest) {
-        String name = "D" + numbers.computeIfAbsent(digest, first -> numbers.size() + 1);
+        String name = shortName(digest);
         List<Operation> commands = commands(digest);
         String more = commands.size() > MAX_COMMANDS ? " and " + (commands.size() - MAX_COMMANDS) + " more)" : ")";
         return commands.isEmpty()
@@ -87,6 +103,9 @@ public final class Digests {
         Parts.visit(message, (unused, part) -> {
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
+                    if (isDigest(field, value)) {
+                        holdersByDigest.putIfAbsent((Long) value, part);
+                    }
                     if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
                             && isDigest(field, value)) {
                         holders.add(Map.entry((Long) value, part));

@@ -90,6 +90,7 @@ public final class FieldTree {
         private @Nullable String text;
         private boolean isImmutable;
         private boolean isContainer;
+        private boolean isKey;
         private boolean isTruncated;
         private boolean hasShrunk;
         private int duplicateKeys;
@@ -121,6 +122,11 @@ public final class FieldTree {
         /** Returns whether the text is the size of a collection. */
         public boolean isContainer() {
             return isContainer;
+        }
+
+        /** Returns whether the author marked this field, or an object that it is part of, as a key field. */
+        public boolean isKey() {
+            return isKey || (parent != null && parent.isKey());
         }
 
         /** Returns whether the text only names an object, whose parts have their own paths. */
@@ -223,7 +229,7 @@ public final class FieldTree {
                 Object part = ClassShape.read(field, value);
                 // a final reference to an object that is listed elsewhere only connects the node's components
                 if (!Modifier.isFinal(field.getModifiers()) || !seen.containsKey(part)) {
-                    visit(slot, field.getName(), part);
+                    visit(slot, field.getName(), part, ClassShape.isKey(field));
                 }
             }
             return;
@@ -242,7 +248,7 @@ public final class FieldTree {
         if (slot.isTruncated) {
             omissions.add("all but " + limits.elements() + " elements of larger collections");
         }
-        elements.forEach(element -> visit(slot, element.getKey(), ClassShape.unboxed(element.getValue())));
+        elements.forEach(element -> visit(slot, element.getKey(), ClassShape.unboxed(element.getValue()), false));
     }
 
     /** Adds the elements of a map, array or collection that are within the limits, and returns its size. */
@@ -285,7 +291,7 @@ public final class FieldTree {
         }
     }
 
-    private void visit(Slot parent, Object key, @Nullable Object value) {
+    private void visit(Slot parent, Object key, @Nullable Object value, boolean isKey) {
         work++;
         if (value != null && ClassShape.of(value).isInfrastructure()) {
             return;
@@ -300,6 +306,7 @@ public final class FieldTree {
             return;
         }
         slot.update = update;
+        slot.isKey = isKey;
         slots.add(slot);
         boolean isSame = slot.text != null && isSame(slot.value, value);
         if (isSame && slot.isImmutable) {

@@ -42,6 +42,7 @@ public final class StateHistory {
         private final String path;
         private final List<Write> writes = new ArrayList<>(2);
         private boolean isReference;
+        private boolean isKey;
 
         private Variable(int node, Section section, String path) {
             this.node = node;
@@ -64,6 +65,11 @@ public final class StateHistory {
         /** Returns whether it has referred to an object whose parts are variables of their own. */
         public boolean isReference() {
             return isReference;
+        }
+
+        /** Returns whether the author marked it as a key field. */
+        public boolean isKey() {
+            return isKey;
         }
 
         public List<Write> writes() {
@@ -185,6 +191,10 @@ public final class StateHistory {
 
     void markAsReference(int node, String path) {
         Objects.requireNonNull(field(node, path)).isReference = true;
+    }
+
+    void markAsKey(int node, Section section, String path) {
+        Objects.requireNonNull(variables.get(new Key(node, section, path))).isKey = true;
     }
 
     private String interned(String text) {

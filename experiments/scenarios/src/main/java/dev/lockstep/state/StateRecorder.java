@@ -149,6 +149,8 @@ public final class StateRecorder {
             history.add(node, Section.SIZE, slot.path(), isSize ? slot.text() : null, isExact && isCertain, 0);
             if (!isSize && slot.text() != null && slot.isReference()) {
                 history.markAsReference(node, slot.path());
+            } else if (slot.text() != null && slot.isKey()) {
+                history.markAsKey(node, isSize ? Section.SIZE : Section.FIELD, slot.path());
             }
         }
 

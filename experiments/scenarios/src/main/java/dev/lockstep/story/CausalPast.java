@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -47,6 +48,23 @@ final class CausalPast {
             }
         }
         return new CausalPast(latest, first);
+    }
+
+    /** Returns the causal past of the violation of a run, or of its end if no single event is at fault. */
+    static CausalPast of(Recording recording) {
+        Violation violation = recording.violation();
+        List<Dispatch> dispatches = recording.graph().dispatches();
+        BitSet involvedNodes = recording.scope().nodes();
+        int nodes = recording.cluster().size();
+        Conflict conflict = recording.conflict().orElse(null);
+        if (conflict != null) {
+            return of(dispatches, conflict.last().event(), involvedNodes, nodes);
+        }
+        if (violation == null || violation.node() < 0 || recording.stall().isPresent()) {
+            return ofEnd(nodes);
+        }
+        involvedNodes.set(violation.node());
+        return of(dispatches, violation.event(), involvedNodes, nodes);
     }
 
     /** Returns the causal past of the end of a run, which contains every event. */

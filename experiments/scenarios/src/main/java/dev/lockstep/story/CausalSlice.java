@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import dev.lockstep.story.DeviationLog.Send;
+import dev.lockstep.node.Envelope;
 import com.google.common.collect.Iterables;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.node.Message;
@@ -55,6 +57,7 @@ final class CausalSlice {
     /** How many events of a node are searched for a quorum or a request. */
     private static final int MAX_SEARCHED = 300;
 
+    private static final int DECISIVE_DEVIATIONS = 6;
     private static final int MAX_CONTRIBUTIONS = 4;
 
     private record Candidate(long event, int distance) {}
@@ -92,6 +95,7 @@ final class CausalSlice {
                 origin.hops().forEach(hop -> slice.start(hop.event(), slice.isOnClient(hop) ? IN_TRACE : 0)));
         slice.startFromProtocolEvents();
         slice.startFromWrites(values);
+        slice.startFromDeviations();
         recording.trace().sentences().forEach(sentence -> slice.start(sentence.event(), IN_TRACE));
         return slice.search();
     }
@@ -136,6 +140,31 @@ final class CausalSlice {
         for (int age = 0; age < faults.size(); age++) {
             start(faults.get(faults.size() - 1 - age).event(), FAULT * (1 + age));
         }
+    }
+
+    /** Starts from the messages in which Byzantine nodes deviated, each with a counterpart. The first ones precede all else. */
+    private void startFromDeviations() {
+        if (recording.recorder().deviations().periods().isEmpty()) {
+            return;
+        }
+        List<List<Send>> ranked = new MessageTrace(recording).ranked(this::changesFields);
+        for (int rank = 0; rank < Math.min(MAX_EVENTS, ranked.size()); rank++) {
+            List<Send> copies = ranked.get(rank);
+            int distance = rank < DECISIVE_DEVIATIONS ? -1 : HANDLED_VALUE + rank;
+            startFromCopy(copies, distance);
+            startFromCopy(recording.formatter().deviations().conflicts(copies.get(0)), distance);
+        }
+    }
+
+    /** Starts from the sending and the delivery of one copy, preferably to a node of the violation. */
+    private void startFromCopy(List<Send> copies, int distance) {
+        copies.stream()
+                .min(Comparator.comparing((Send copy) -> copy.delivery == 0 || copy.delivery > end)
+                        .thenComparingInt(copy -> penalty(copy.to)))
+                .ifPresent(copy -> {
+                    start(copy.delivery, distance);
+                    start(copy.event, distance + DECISIVE);
+                });
     }
 
     /** Starts from the events that stored a traced value, and from those that committed it, replaced it or lost it from storage. */
@@ -308,7 +337,7 @@ final class CausalSlice {
         Map<String, Object> identifiers = new HashMap<>();
         boolean[] isSame = {true};
         for (Dispatch event : List.of(one, other)) {
-            Parts.fields(event.content(), (field, value) -> {
+            Parts.fields(event.content() instanceof Message message ? Envelope.open(message) : event.content(), (field, value) -> {
                 if (ViolationScope.namesEntry(field, value) || field.equals("operationId")) {
                     isSame[0] &= value.equals(identifiers.computeIfAbsent(field, first -> value));
                 }
@@ -328,7 +357,7 @@ final class CausalSlice {
             write = write != null && write.text() == null ? field.at(write.event() - 1) : write;
             if (write != null
                     && write.isExact()
-                    && KeyFields.isControlState(field.path())
+                    && (field.isKey() || KeyFields.isControlState(field.path()))
                     && !write.equals(field.writes().get(0))) {
                 offer(write.event(), distance + CONTROL_STATE);
             }

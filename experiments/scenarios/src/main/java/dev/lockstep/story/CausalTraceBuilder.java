@@ -41,7 +41,7 @@ final class CausalTraceBuilder {
 
     Story build(int limit) {
         List<EventSelector.Candidate> remaining =
-                new ArrayList<>(new EventSelector(recording, formatter, scope, past()).select(limit));
+                new ArrayList<>(new EventSelector(recording, formatter, scope, CausalPast.of(recording)).select(limit));
         List<Sentence> sentences = new ArrayList<>();
         while (!remaining.isEmpty()) {
             EventSelector.Candidate candidate = remaining.remove(0);
@@ -56,8 +56,12 @@ final class CausalTraceBuilder {
         }
         Violation violation = recording.violation();
         Conflict conflict = recording.conflict().orElse(null);
-        if (violation != null && conflict != null) {
+        if (conflict != null) {
             addRequests(sentences, conflict, limit);
+        }
+        sentences.addAll(new MessageTrace(recording).sentences(limit));
+        sentences.sort(Comparator.comparingLong(Sentence::event));
+        if (violation != null && conflict != null) {
             ObservedEvent last = conflict.last();
             sentences.add(new Sentence(
                     last.event(),
@@ -85,22 +89,6 @@ final class CausalTraceBuilder {
                 .sorted(Comparator.comparingLong(Sentence::event).reversed())
                 .limit(Math.max(0, limit - sentences.size()))
                 .toList());
-        sentences.sort(Comparator.comparingLong(Sentence::event));
-    }
-
-    private CausalPast past() {
-        Violation violation = recording.violation();
-        int nodes = recording.cluster().size();
-        Conflict conflict = recording.conflict().orElse(null);
-        if (conflict != null) {
-            return CausalPast.of(dispatches, conflict.last().event(), scope.nodes(), nodes);
-        }
-        if (violation == null || violation.node() < 0 || recording.stall().isPresent()) {
-            return CausalPast.ofEnd(nodes);
-        }
-        BitSet involvedNodes = scope.nodes();
-        involvedNodes.set(violation.node());
-        return CausalPast.of(dispatches, violation.event(), involvedNodes, nodes);
     }
 
     /**
@@ -129,7 +117,7 @@ final class CausalTraceBuilder {
         ObservedEvent observed = candidate.observed();
         StringBuilder text = new StringBuilder();
         if (candidate.description().needsSubject() && observed.node() >= 0) {
-            text.append(formatter.name(observed.node())).append(' ');
+            text.append(formatter.name(observed.node(), observed.event())).append(' ');
         }
         text.append(
                 candidate.description().needsSubject() ? candidate.description().clause() : withRole(candidate));
@@ -139,7 +127,7 @@ final class CausalTraceBuilder {
         if (!others.isEmpty()) {
             text.append(", and so ")
                     .append(others.stream().distinct().count() == 1 ? "does " : "do ")
-                    .append(formatter.names(others));
+                    .append(EventFormatter.listed(others.stream().map(node -> formatter.name(node, observed.event())).toList()));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {

@@ -43,12 +43,14 @@ final class DataFlowText {
     private final Recording recording;
     private final EventGraph graph;
     private final EventFormatter formatter;
+    private final DeviationLog log;
     private final DataFlow flow;
 
     DataFlowText(Recording recording, DataFlow flow) {
         this.recording = recording;
         this.graph = recording.graph();
         this.formatter = recording.formatter();
+        this.log = recording.recorder().deviations();
         this.flow = flow;
     }
 
@@ -92,7 +94,7 @@ final class DataFlowText {
                     .ifPresent(write -> clauses.add("stores it in " + name(write.variable())));
         }
         forwarded(origin, event).ifPresent(clauses::add);
-        return formatter.name(event.node()) + ", on " + formatter.trigger(event) + ", "
+        return formatter.deviations().handler(event) + ", on " + formatter.trigger(event) + ", "
                 + (clauses.isEmpty() ? "receives it" : String.join(", and ", clauses));
     }
 
@@ -119,12 +121,14 @@ final class DataFlowText {
             title += ", sent at #" + event.cause();
         }
         keyFields(event).ifPresent(line -> details.add(0, line));
+        details.addAll(0, formatter.deviations().comparisons(log.handledBy(event)));
         details.addAll(changes(event));
         details.addAll(notRestored(event));
         if (flow.state().blockingSyncs().contains(event.event())) {
             details.add(BLOCKING_SYNC);
         }
         details.addAll(sent(event, shown));
+        details.addAll(formatter.deviations().sent(log.sentBy(event.event()).stream().filter(send -> !formatter.deviations().marks(send).isEmpty()).toList()));
         Violation violation = recording.violation();
         if (violation != null && event.event() == recording.focusEvent()) {
             details.add(
@@ -281,9 +285,10 @@ final class DataFlowText {
         return (variable.section() == Section.STORAGE ? "storage " : "") + variable.path();
     }
 
-    /** Lists the messages of an event, preferring those that later steps receive and those about the traced values. */
+    /** Lists the ordinary messages of an event, preferring those that later steps receive and those about the traced values. */
     private List<String> sent(Dispatch event, List<Dispatch> shown) {
         Map<Long, List<Transmission>> byContent = graph.sentBy(event.event()).stream()
+.filter(sent -> formatter.deviations().marks(log.find(sent)).isEmpty())
                 .collect(Collectors.groupingBy(
                         sent -> sent.message().contentHash(), LinkedHashMap::new, Collectors.toList()));
         Set<Long> steps = shown.stream().map(Dispatch::event).collect(Collectors.toSet());
@@ -314,7 +319,7 @@ final class DataFlowText {
                 .map(count -> count.getKey() + (count.getValue() == 1 ? "" : " (" + count.getValue() + " times)"))
                 .toList();
         return "sends " + flow.values().text(copies.get(0).message(), ContentText.MAX_LENGTH) + " to "
-                + String.join(", ", withRest(receivers, counts.size(), "node"));
+                + String.join(", ", withRest(receivers, counts.size(), "node")) + DeviationText.parenthesized(DeviationText.twin(log.find(copies.get(0))));
     }
 
     private static String remark(Dispatch sending, Transmission copy) {

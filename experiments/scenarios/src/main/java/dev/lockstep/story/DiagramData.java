@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import java.util.Set;
+import com.google.common.collect.Sets;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
 
     /** Each item is compressed separately. */
-    record Packed(String head, String state, List<String> columns, List<String> texts) {}
+    record Packed(String head, String state, String deviations, List<String> columns, List<String> texts) {}
 
     /**
      * Gives a third of the limit to the state and up to nine tenths to the state and the events. The contents of the
@@ -51,7 +53,9 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
         DiagramEvents events = new DiagramEvents(all, recording.formatter());
         List<String> columns = events.columns();
         String head = packed(DiagramHeader.of(recording, window, all.size() - window.size(), events.kinds()));
-        long size = state.length()
+        Set<Long> described = Sets.union(required.keySet(), flow.state().events());
+        String deviations = packed(DiagramDeviations.of(recording, all, described));
+        long size = state.length() + deviations.length()
                 + head.length()
                 + columns.stream().mapToLong(String::length).sum();
         if (size > maxBytes * 9 / 10 && window.size() > 1) {
@@ -68,7 +72,7 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
         }
         omissions.addAll(flow.state().omissions());
         return new DiagramData(
-                LockstepMapper.json().write(new Packed(head, state, columns, contents.blocks())), window, omissions);
+                LockstepMapper.json().write(new Packed(head, state, deviations, columns, contents.blocks())), window, omissions);
     }
 
     private static String packed(Object value) {

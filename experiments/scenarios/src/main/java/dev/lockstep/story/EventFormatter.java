@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
@@ -41,11 +43,17 @@ final class EventFormatter {
     private final Narrator narrator;
     private final Cluster cluster;
     private final Digests digests;
+    private final DeviationText deviations;
 
-    EventFormatter(Narrator narrator, Cluster cluster, Digests digests) {
+    EventFormatter(Scenario scenario, Digests digests, DeviationLog log) {
         this.digests = digests;
-        this.narrator = narrator;
-        this.cluster = cluster;
+        this.narrator = Protocols.named(scenario.protocol()).narrator();
+        this.cluster = scenario.cluster();
+        this.deviations = new DeviationText(log, cluster, digests);
+    }
+
+    DeviationText deviations() {
+        return deviations;
     }
 
     /** Returns the description and importance of an event. */
@@ -99,9 +107,19 @@ final class EventFormatter {
         return cluster.nameOf(node);
     }
 
+    /** Returns the name of a node, and marks it if it is Byzantine at an event. */
+    String name(int node, long event) {
+        return deviations.name(node, event);
+    }
+
     /** Lists nodes by name, such as {@code node 1, node 2 and node 4}. */
     String names(List<Integer> nodes) {
-        List<String> names = nodes.stream().distinct().map(this::name).toList();
+        return listed(nodes.stream().map(this::name).toList());
+    }
+
+    /** Joins the distinct items with commas and a final "and". */
+    static String listed(List<String> items) {
+        List<String> names = items.stream().distinct().toList();
         int last = names.size() - 1;
         return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
@@ -116,15 +134,15 @@ final class EventFormatter {
     String sentence(ObservedEvent observed) {
         Description description = describe(observed);
         String clause = description.clause().isEmpty() ? generic(observed.payload()) : description.clause();
-        return description.needsSubject() && observed.node() >= 0 ? name(observed.node()) + " " + clause : clause;
+        return description.needsSubject() && observed.node() >= 0 ? name(observed.node(), observed.event()) + " " + clause : clause;
     }
 
     /** Describes a dispatched event with its content. */
     String dispatch(Dispatch event, String content) {
         return switch (event.kind()) {
-            case START -> name(event.node()) + " starts";
-            case MESSAGE -> name(event.node()) + " receives " + content + " from " + sender(event);
-            case TIMER -> name(event.node()) + ": timer " + content + " expires";
+            case START -> deviations.handler(event) + " starts";
+            case MESSAGE -> deviations.handler(event) + " receives " + content + " from " + sender(event);
+            case TIMER -> deviations.handler(event) + ": timer " + content + " expires";
             case ACTION -> content;
         };
     }
@@ -133,7 +151,7 @@ final class EventFormatter {
     String trigger(Dispatch event) {
         if (event.content() instanceof Message message && event.kind() == Dispatch.Kind.MESSAGE) {
             String ports = message instanceof SocketMessage segment ? " " + segment.ports() : "";
-            return message.kindName() + ports + (EventGraph.isRemote(event) ? " from " + sender(event) : "");
+            return ContentText.summary(message, digests) + ports + (EventGraph.isRemote(event) ? " from " + sender(event) : "");
         }
         return (event.kind() == Dispatch.Kind.TIMER ? "timer " : "") + shortened(event.content());
     }
@@ -144,7 +162,7 @@ final class EventFormatter {
     }
 
     private String sender(Dispatch event) {
-        return event.from() < 0 ? "outside" : event.from() == event.node() ? "itself" : name(event.from());
+        return event.from() < 0 ? "outside" : event.from() == event.node() ? "itself" : deviations.sender(event);
     }
 
     private static Telling lifecycle(NodeLifecycle event) {

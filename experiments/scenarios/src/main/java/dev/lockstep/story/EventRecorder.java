@@ -44,6 +44,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     private final TreeSet<Long> crashesAndRestarts = new TreeSet<>();
     private final LibraryLog log;
     private final NotableEvents notables;
+    private final DeviationLog deviations = new DeviationLog();
     private final WaitLog waits = new WaitLog();
     private final List<RoleChange> roleChanges = new ArrayList<>();
     private final TreeMap<String, Integer> holders = new TreeMap<>();
@@ -92,6 +93,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     void follow(Run run) {
         roles = run.roles();
         run.listen(this);
+        run.listenToDeviations(deviations);
     }
 
     /**
@@ -117,8 +119,11 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         event = dispatch.event();
         waits.add(dispatch);
         isStopped |= dispatch.timeNanos() > focusNanos && ++afterFocus > EVENTS_AFTER_FOCUS && event > capacity;
-        if (!isStopped) {
+        if (isStopped) {
+            deviations.stop();
+        } else {
             dispatches.add(dispatch);
+            deviations.dispatched(dispatch);
         }
     }
 
@@ -145,6 +150,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
             return;
         }
         observedEvents.add(observed);
+        deviations.observe(timeNanos, node, payload);
         if (isCrashOrRestart(payload)) {
             crashesAndRestarts.add(observed.number());
         }
@@ -228,6 +234,10 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         dispatches.clear();
         observedEvents.clear();
         log.clear();
+    }
+
+    DeviationLog deviations() {
+        return deviations;
     }
 
     LibraryLog log() {

@@ -208,11 +208,8 @@ final class EventSelector {
         return isDecision(observed) ? Math.max(2, shared) : shared;
     }
 
-    /** Returns whether a node of the violation applies its log index, or passes it. */
     private boolean isDecision(ObservedEvent observed) {
-        return observed.payload() instanceof ReplicaProgress
-                && scope.names(observed.node())
-                && recording.indexEvents().contains(observed);
+        return recording.indexEvents().isDecision(observed);
     }
 
     private boolean isViolating(ObservedEvent observed) {

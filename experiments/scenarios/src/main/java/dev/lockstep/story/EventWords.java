@@ -20,20 +20,31 @@ public final class EventWords {
 
     /** Returns an instance that uses the narrator of the scenario's protocol. */
     public static EventWords of(Scenario scenario) {
-        return of(scenario, new Digests(List::of));
+        return of(scenario, new Digests(List::of), new DeviationLog());
     }
 
-    /** Like {@link #of(Scenario)}, with the digests of a run. */
+    /** Like {@link #of(Scenario)}, with the digests and the Byzantine nodes of a run. */
     @Internal
-    public static EventWords of(Scenario scenario, Digests digests) {
-        return new EventWords(
-                new EventFormatter(Protocols.named(scenario.protocol()).narrator(), scenario.cluster(), digests));
+    public static EventWords of(Scenario scenario, Digests digests, DeviationLog deviations) {
+        return new EventWords(new EventFormatter(scenario, digests, deviations));
     }
 
     /** Describes a dispatched event with its content. */
     @Internal
     public String describe(Dispatch event) {
         return formatter.dispatch(event, formatter.content(event.content(), ContentText.MAX_LENGTH));
+    }
+
+    /** Describes the altered, conflicting, injected and withheld messages of an event, and those of twins. */
+    @Internal
+    public List<String> deviations(Dispatch event) {
+        return formatter.deviations().notes(event);
+    }
+
+    /** Describes the Byzantine behaviours of a node as of an event; empty if it has none. */
+    @Internal
+    public String behaviours(int node, long event) {
+        return formatter.deviations().status(node, event);
     }
 
     /** Returns the display name of a node, such as {@code node 0} or {@code client 3}. */

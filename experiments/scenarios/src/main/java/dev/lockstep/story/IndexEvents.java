@@ -1,5 +1,8 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.ReplicaProgress;
+import java.util.ArrayList;
+import dev.lockstep.state.Digests;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.Parts;
@@ -20,6 +23,7 @@ final class IndexEvents {
     private record Position(int node, Class<?> type, String field) {}
 
     private final List<Long> indexes;
+    private final ViolationScope scope;
     private final boolean isWholeRun;
     private final Map<Position, Long> positions = new HashMap<>();
     private final Map<Long, ObservedEvent> covering = new LinkedHashMap<>();
@@ -30,11 +34,12 @@ final class IndexEvents {
         List<ObservedEvent> events = recording.graph().observed();
         Cluster cluster = recording.cluster();
         this.indexes = indexes;
+        this.scope = recording.scope();
         this.isWholeRun = !events.isEmpty() && events.get(0).number() == 1;
         if (!indexes.isEmpty()) {
             events.stream()
                     .filter(event -> cluster.isReplica(event.node()) && recording.isInFailedGroup(event.node()))
-                    .filter(event -> !(event.payload() instanceof FaultEvent))
+                    .filter(event -> !(event.payload() instanceof FaultEvent) && scope.countsLike(event.payload()))
                     .forEach(this::scan);
         }
     }
@@ -46,6 +51,25 @@ final class IndexEvents {
 
     boolean contains(ObservedEvent event) {
         return covering.containsKey(event.number());
+    }
+
+    /** Returns the events in which the nodes of the violation decide its index. */
+    List<ObservedEvent> decisions() {
+        return all().stream().filter(this::isDecision).toList();
+    }
+
+    /** Returns whether a node of the violation applies its index, passes it, or reports a digest for it. */
+    boolean isDecision(ObservedEvent event) {
+        return scope.names(event.node())
+                && contains(event)
+                && (event.payload() instanceof ReplicaProgress || !digestsOf(event).isEmpty());
+    }
+
+    /** Returns the digests in the entry of an event. */
+    List<Long> digestsOf(ObservedEvent event) {
+        List<Long> digests = new ArrayList<>();
+        Parts.visit(entryOf(event), (field, part) -> !Digests.isDigest(field, part) || digests.add((Long) part));
+        return digests;
     }
 
     /** Returns the part of an event that describes the entry at the index, or null if it has none. */

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.stream.Stream;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.state.StateHistory.Section;
@@ -17,13 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Selects the few scalar fields that best summarize a replica. They change, but rarely, are near the root of
+ * Selects the few fields that best summarize a replica. Those that its author marked come first. The others are scalars that
+ * change, but rarely, are near the root of
  * the object graph, and have a name that protocols use for their control state.
  */
 final class KeyFields {
 
     private static final Pattern CONTROL_STATE = Pattern.compile(
-            "(?i)(current|highest)?(term|view(Number)?|ballot|epoch|role|status|promised?\\w*|votedFor)");
+            "(?i)(current|highest)?(term|view(Number)?|round|height|locked\\w*|ballot|epoch|role|status|promised?\\w*|votedFor)");
     private static final Pattern POSITION =
             Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
     private static final Pattern BOOKKEEPING = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline|[mM]etrics.*)");
@@ -36,7 +38,7 @@ final class KeyFields {
 
     KeyFields(StateHistory state, Cluster cluster) {
         List<Variable> scalars = state.variables().stream()
-                .filter(variable -> variable.section() == Section.FIELD && cluster.isReplica(variable.node()))
+                .filter(variable -> (variable.section() == Section.FIELD || variable.isKey()) && cluster.isReplica(variable.node()))
                 .filter(variable -> variable.path().indexOf('[') < 0)
                 .toList();
         Map<String, Double> scores = new LinkedHashMap<>();
@@ -51,12 +53,14 @@ final class KeyFields {
             }
         }
         Set<String> names = new HashSet<>();
-        best = scores.entrySet().stream()
+        List<String> marked = scalars.stream().filter(Variable::isKey).map(Variable::path).distinct().toList();
+        marked.forEach(path -> names.add(name(path)));
+        Stream<String> guessed = scores.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .map(Map.Entry::getKey)
                 .filter(path -> names.add(name(path)))
-                .limit(MAX_PER_NODE)
-                .toList();
+                .limit(Math.max(0, MAX_PER_NODE - marked.size()));
+        best = Stream.concat(marked.stream(), guessed).toList();
         scalars.stream()
                 .filter(variable -> best.contains(variable.path()))
                 .sorted(Comparator.comparingInt(variable -> best.indexOf(variable.path())))

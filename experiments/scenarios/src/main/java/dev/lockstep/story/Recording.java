@@ -88,8 +88,7 @@ public final class Recording {
         this.progress = progress;
         this.cluster = run.scenario().cluster();
         this.groups = GroupIds.of(run.scenario().groups(), cluster);
-        this.formatter =
-                new EventFormatter(Protocols.named(run.scenario().protocol()).narrator(), cluster, digests);
+        this.formatter = new EventFormatter(run.scenario(), digests, recorder.deviations());
     }
 
     /**

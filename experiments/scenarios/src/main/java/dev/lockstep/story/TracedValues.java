@@ -58,12 +58,20 @@ final class TracedValues implements StateRecorder.Tagger {
     }
 
     private final List<Long> indexes;
+    private final ViolationScope scope;
     private final Digests digests;
+
+    /** The digests of the blocks that the nodes of the violation have at its index. */
+    private final Set<Long> blocks = new LinkedHashSet<>();
+
     private final List<Command> commands = new ArrayList<>();
 
     TracedValues(Recording recording) {
         this.indexes = recording.scope().indexes();
+        this.scope = recording.scope();
         this.digests = recording.digests();
+        IndexEvents atIndex = recording.indexEvents();
+        atIndex.decisions().forEach(decision -> blocks.addAll(atIndex.digestsOf(decision)));
         Map<Long, ObservedEvent> invocations = new HashMap<>();
         IdentityHashMap<Object, Long> ids = new IdentityHashMap<>();
         Multiset<String> values = HashMultiset.create();
@@ -139,7 +147,7 @@ final class TracedValues implements StateRecorder.Tagger {
         if (part instanceof byte[] bytes) {
             return CommandText.operationId(bytes).stream().boxed().findAny().orElse(null);
         }
-        return field.equals("operationId") && part instanceof Long id ? id : null;
+        return (field.equals("operationId") || field.equals("operations")) && part instanceof Long id ? id : null;
     }
 
     List<Command> commands() {
@@ -182,19 +190,31 @@ final class TracedValues implements StateRecorder.Tagger {
     private int tags(@Nullable Object value, List<Object> ignoredDigests) {
         int[] tags = {0};
         Parts.visit(value, (field, part) -> {
-            Long entry = indexes.isEmpty() ? null : ViolationScope.entryOf(part);
+            Long entry = indexes.isEmpty() ? null : scope.entryOf(part);
             if ((entry != null && !indexes.contains(entry))
                     || (part instanceof Long && ignoredDigests.contains(part))) {
                 // a retried command may also be at another index
                 return false;
             }
-            tags[0] |= entry == null ? 0 : INDEX;
+            tags[0] |= entry != null || isBlock(field, part) ? INDEX : 0;
             for (Command command : commands) {
                 tags[0] |= matches(command, field, part) ? command.bit() : 0;
             }
             return !(part instanceof Operation);
         });
         return tags[0];
+    }
+
+    boolean hasBlocks() {
+        return !blocks.isEmpty();
+    }
+
+    /** Returns whether a part is a traced block or its digest. */
+    private boolean isBlock(String field, Object part) {
+        return hasBlocks()
+                && (part instanceof Message message
+                        ? blocks.contains(message.contentHash())
+                        : Digests.isDigest(field, part) && blocks.contains(part));
     }
 
     /** Formats a message so that the traced values in it are not truncated. */

@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.ReplicaProgress;
+import java.util.ArrayList;
 import com.google.common.collect.Iterables;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.hosting.ApplicationEvent;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ViolationScope {
 
     private static final String INDEX = "index";
+    private static final String HEIGHT = "height";
     private static final String TERM = "term";
     private static final String OPERATION = "operation";
     private static final String ITEM = "item";
@@ -36,6 +39,10 @@ final class ViolationScope {
     private final ViolationFacts facts;
     private final BitSet nodes = new BitSet();
     private final Set<Subject> subjects = new LinkedHashSet<>();
+
+    // A block holds many entries, so heights and log indexes are different numbers. The violating event tells which is meant.
+    private boolean excludesHeights;
+    private boolean excludesLogIndexes;
 
     private ViolationScope(ViolationFacts facts) {
         this.facts = facts;
@@ -60,15 +67,29 @@ final class ViolationScope {
      */
     static ViolationScope of(@Nullable Violation violation, List<ObservedEvent> events) {
         ViolationScope scope = of(violation);
+        ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
+        ProtocolEvent violating = violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
+        scope.excludesHeights = violating instanceof ReplicaProgress && !hasHeight(violating);
+        scope.excludesLogIndexes = violating != null && hasHeight(violating);
         if (violation == null || violation.node() < 0 || !scope.nodes.isEmpty() || !scope.subjects.isEmpty()) {
             return scope;
         }
         scope.nodes.set(violation.node());
-        ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
-        if (last != null && last.event() == violation.event()) {
-            scope.read(last.payload(), scope.subjects::add);
+        if (violating != null) {
+            scope.read(violating, scope.subjects::add);
         }
         return scope;
+    }
+
+    private static boolean hasHeight(Object value) {
+        List<String> names = new ArrayList<>();
+        Parts.fields(value, (field, part) -> names.add(field));
+        return names.contains(HEIGHT);
+    }
+
+    /** Returns false for an event that counts heights if the violation counts log entries, and vice versa. */
+    boolean countsLike(Object event) {
+        return excludesHeights ? !hasHeight(event) : !excludesLogIndexes || !(event instanceof ReplicaProgress) || hasHeight(event);
     }
 
     /** Adds the operations of a conflict and their clients. */
@@ -102,13 +123,13 @@ final class ViolationScope {
     }
 
     /** Returns the log entry that an object is about, or null. A sequence number without a term may be a client's. */
-    static @Nullable Long entryOf(Object value) {
+    @Nullable Long entryOf(Object value) {
         Map<String, Long> entries = new TreeMap<>();
         Set<String> kinds = new HashSet<>();
         Parts.fields(value, (field, part) -> {
             if (part instanceof Long || part instanceof Integer) {
                 kinds.add(kindOf(field));
-                if (namesEntry(field, part)) {
+                if (namesEntry(field, part) && !(excludesHeights && field.equals(HEIGHT))) {
                     entries.put(field, ((Number) part).longValue());
                 }
             }
@@ -147,9 +168,9 @@ final class ViolationScope {
         return subjects.equals(other.subjects);
     }
 
-    /** Returns how many values other than nodes the event has in common with the violation. */
-    int sharedWith(ProtocolEvent event) {
-        if (subjects.isEmpty()) {
+    /** Returns how many values other than nodes an event or a message has in common with the violation. */
+    int sharedWith(Object event) {
+        if (subjects.isEmpty() || !countsLike(event)) {
             return 0;
         }
         Set<Subject> shared = new LinkedHashSet<>();
@@ -158,7 +179,7 @@ final class ViolationScope {
         return shared.size();
     }
 
-    private void read(ProtocolEvent event, Consumer<Subject> reader) {
+    private void read(Object event, Consumer<Subject> reader) {
         if (event instanceof ApplicationEvent named) {
             named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
             return;
@@ -180,9 +201,9 @@ final class ViolationScope {
         int end = stemLength(field);
         String word = field.substring(wordStart(field, end), end).toLowerCase(Locale.ROOT);
         return switch (word) {
-            case "sequence", "seq", "slot", "instance", "position", "zxid" -> INDEX;
+            case "sequence", "seq", "slot", "instance", "position", "zxid", HEIGHT -> INDEX;
             case "op" -> field.endsWith("Number") ? INDEX : OPERATION;
-            case "view", "ballot", "epoch", "incarnation" -> TERM;
+            case "view", "ballot", "epoch", "incarnation", "round" -> TERM;
             case "rumor", "message" -> ITEM;
             default -> word;
         };

@@ -57,6 +57,7 @@ async function readRun() {
   addEffects(run);
   addTexts(run, packed.texts);
   addState(run, decodeState(JSON.parse(await inflatedText(packed.state))));
+  addDeviations(run, JSON.parse(await inflatedText(packed.deviations)));
   return run;
 }
 
@@ -111,6 +112,28 @@ function addState(run, state) {
   run.slice = state.slice.map(run.indexOf).filter((event) => event >= 0);
   run.notes = (event) => state.notes[run.number[event]] ?? marks.get(event) ?? [];
   run.undeliveredBy = (event) => undelivered.get(run.number[event]) ?? [];
+}
+
+function addDeviations(run, { periods, labels, notes, withheld }) {
+  const withheldBy = new Map();
+  withheld.forEach((message) => entry(withheldBy, message.cause, []).push(message));
+  run.losses = run.losses.concat(withheld);
+  run.byzantine = periods;
+  run.isEverByzantine = (node) => periods.some((period) => period.node === node);
+  run.periodsAt = (node, event) => periods.filter((period) => period.node === node && period.from <= run.time[event] && run.time[event] < period.to);
+  run.label = (event) => labels[run.number[event]] ?? { handler: "", sender: "", marks: "" };
+  run.deviations = (event) => notes[run.number[event]] ?? [];
+  run.withheldBy = (event) => withheldBy.get(run.number[event]) ?? [];
+}
+
+/** Names a node as of an event, with the twin that acted. */
+function nodeName(run, node, event, twin) {
+  return (run.periodsAt(node, event).length > 0 ? "Byzantine " : "") + run.nodes[node] + (twin ? " (" + twin + ")" : "");
+}
+
+/** Returns the marks of the message of an event, such as "altered, second twin". */
+function marksOf(run, event) {
+  return [run.label(event).marks, run.label(event).sender].filter((mark) => mark !== "").join(", ");
 }
 
 /** Returns the value of a key in a map, after adding the initial value if there is none. */

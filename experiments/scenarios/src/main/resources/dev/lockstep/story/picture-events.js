@@ -50,11 +50,23 @@ function drawArrows(view, pen, ink, first, last) {
     pen.fill();
   }
   pen.globalAlpha = 1;
+  drawDeviations(view, pen, ink, first, end);
   drawLosses(view, pen, ink, last - first < 60);
   if (last - first < 60) {
     nameMessages(view, pen, ink, first, last);
   }
   drawChain(view, pen, ink);
+}
+
+/** Puts a warning sign on the arrows of altered, conflicting and injected messages. */
+function drawDeviations(view, pen, ink, first, end) {
+  const { run } = view;
+  for (let event = first; event < end; event++) {
+    const start = run.label(event).marks !== "" && isShown(view, event) && view.laneOf[run.node[event]] >= 0 ? origin(view, event) : null;
+    if (start !== null) {
+      write(pen, "⚠", (start.x + 3 * view.x(run.time[event])) / 4 - 6, (start.y + 3 * view.y(view.laneOf[run.node[event]])) / 4, ink.bad, 40);
+    }
+  }
 }
 
 /** Draws lost messages as half an arrow that ends in a cross. */
@@ -109,7 +121,8 @@ function nameMessages(view, pen, ink, first, last) {
   for (let event = first; event < last; event++) {
     const start = isShown(view, event) && view.laneOf[view.run.node[event]] >= 0 ? origin(view, event) : null;
     if (start !== null) {
-      const name = view.run.kinds[view.run.kind[event]].name;
+      const marks = marksOf(view.run, event);
+      const name = view.run.kinds[view.run.kind[event]].name + (marks === "" ? "" : " (" + marks + ")");
       const width = pen.measureText(name).width;
       const x = (start.x + view.x(view.run.time[event])) / 2 + 5;
       const y = (start.y + view.y(view.laneOf[view.run.node[event]])) / 2;

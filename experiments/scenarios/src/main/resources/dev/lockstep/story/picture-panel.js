@@ -33,9 +33,9 @@ function lineOf(view, event, label, text) {
 
 function nameOf(run, event) {
   const kind = run.kinds[run.kind[event]];
-  const node = run.nodes[run.node[event]];
+  const node = nodeName(run, run.node[event], event, run.label(event).handler);
   if (kind.type === "MESSAGE") {
-    return node + " receives " + kind.name + " from " + (run.from[event] < 0 ? "outside" : isRemote(run, event) ? run.nodes[run.from[event]] : "itself");
+    return node + " receives " + kind.name + " from " + (run.from[event] < 0 ? "outside" : isRemote(run, event) ? nodeName(run, run.from[event], run.cause[event], marksOf(run, event)) : "itself");
   }
   return kind.type === "TIMER" ? node + ": timer " + kind.name + " expires" : kind.type === "START" ? node + " starts" : kind.name;
 }
@@ -58,7 +58,8 @@ async function messageLines(view, messages, label) {
   for (const message of messages.slice(0, MAX_LISTED)) {
     const route = run.nodes[message.from] + " → " + (message.to === message.from ? "itself" : run.nodes[message.to]);
     const text = message.text ?? ((await run.text(message.delivery)) || run.kinds[run.kind[message.delivery]].name);
-    lines.push(lineOf(view, message.delivery ?? run.indexOf(message.cause), label(message), route + (message.outcome ? " (" + message.outcome + ")" : "") + ": " + text));
+    const remark = message.outcome ?? marksOf(run, message.delivery);
+    lines.push(lineOf(view, message.delivery ?? run.indexOf(message.cause), label(message), route + (remark ? " (" + remark + ")" : "") + ": " + text));
   }
   return messages.length > MAX_LISTED ? [...lines, element("li", "and " + (messages.length - MAX_LISTED) + " more")] : lines;
 }
@@ -81,7 +82,8 @@ async function describe(view) {
   byId("event").hidden = false;
   byId("event-name").textContent = isFolded(run, selected) ? run.nodes[run.node[selected]] : nameOf(run, selected);
   byId("event-time").textContent = "event " + run.number[selected] + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + delay;
-  byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.notes(selected), ...ending].join("\n");
+  byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.deviations(selected), ...run.notes(selected), ...ending].join("\n");
+  byId("event").classList.toggle("tall", run.byzantine.length > 0);
   byId("links").replaceChildren(...(cause < 0 || isFolded(run, cause) ? [] : [lineOf(view, cause, "caused by", nameOf(run, cause))]), ...sentLines);
   const isComplete = selected >= run.earlier && run.state.recorded.has(run.number[selected]);
   byId("flight-title").textContent = (isComplete ? "" : "At least ") + counted(inFlight.length, "message") + " in flight";
@@ -131,7 +133,7 @@ async function search(view, text) {
       return;
     }
     texts.forEach((content, i) => {
-      if (named[run.kind[start + i]] || content.toLowerCase().includes(wanted)) {
+      if (named[run.kind[start + i]] || marksOf(run, start + i).includes(wanted) || content.toLowerCase().includes(wanted)) {
         found.add(start + i);
       }
     });

@@ -90,7 +90,11 @@ function laneName(run, node, lanes) {
   const name = element("span", lanes.step < 12 ? "" : text, hasKinds(run) ? "named" : "");
   // the line of a vertical name is as wide as its lane, which centres it
   name.style.lineHeight = hasKinds(run) ? lanes.step + "px" : "";
-  name.title = run.nodes[node];
+  const behaviours = run.byzantine.filter((period) => period.node === node).map((period) => period.behaviour);
+  name.title = run.nodes[node] + (behaviours.length > 0 ? ", Byzantine: " + behaviours.join(", ") : "");
+  if (behaviours.length > 0) {
+    name.append(element("b", lanes.step < 32 ? "\n⚠" : "\n⚠ Byz.", "byzantine"));
+  }
   name.style.width = lanes.step + "px";
   return name;
 }
@@ -108,12 +112,16 @@ function eventRow(view, { event, text }) {
   } else if (type === "MESSAGE") {
     const label = element("b", name);
     label.style.color = kindColour(run, event);
+    if (marksOf(run, event) !== "") {
+      title.append(element("mark", (run.label(event).marks === "" ? "" : "⚠ ") + marksOf(run, event)));
+    }
     title.append(label, element("code", text.startsWith(name) ? text.slice(name.length) : " " + text));
   } else {
     title.append(element("b", isAction ? (notes.shift() ?? name) : type === "TIMER" ? "timer " + name : "start"));
   }
-  const effects = [...notes, ...changeSummary(run, event), ...(byId("segments").checked ? sendSummary(run, event) : [])].join("; ");
-  const subject = isAction ? "" : run.nodes[run.node[event]] + (effects === "" ? "" : ": ");
+  const differences = run.label(event).marks === "" ? [] : run.deviations(event).slice(0, 1);
+  const effects = [...differences, ...notes, ...changeSummary(run, event), ...(byId("segments").checked ? sendSummary(run, event) : [])].join("; ");
+  const subject = isAction ? "" : nodeName(run, run.node[event], event, run.label(event).handler) + (effects === "" ? "" : ": ");
   const isViolation = run.violation && event === run.focus;
   const outcome = element("span", (isViolation ? "✗ " + run.violation.name + " · " : "") + subject + effects, isViolation ? "bad" : "");
   row.append(element("time", seconds(run.time[event]) + "\n#" + run.number[event]), title, outcome);
@@ -126,9 +134,9 @@ function eventRow(view, { event, text }) {
 }
 
 function sendSummary(run, event) {
-  const names = new Set(run.deliveriesOf(event).filter((delivery) => isRemote(run, delivery)).map((delivery) => run.kinds[run.kind[delivery]].name));
+  const names = new Set(run.deliveriesOf(event).filter((delivery) => isRemote(run, delivery)).map((delivery) => (run.label(delivery).marks + " " + run.kinds[run.kind[delivery]].name).trim()));
   run.undeliveredBy(event).forEach((message) => names.add(message.name));
-  return names.size === 0 ? [] : ["sends " + [...names].join(", ")];
+  return [...(names.size === 0 ? [] : ["sends " + [...names].join(", ")]), ...new Set(run.withheldBy(event).map((message) => message.text))];
 }
 
 function foldRow(view, { from, to }) {
@@ -162,16 +170,18 @@ function graph(run, rows, lanes, height) {
   const lane = (node, top, bottom, style) => lanes.x(node) !== undefined && svg.append(shape("path", { d: `M${lanes.x(node)} ${top}V${bottom}`, class: style }));
   lanes.nodes.forEach((node) => lane(node, 0, height, "lane"));
   run.roles.forEach((span) => lane(span.node, yAt(span.from), yAt(span.to), "role"));
+  run.byzantine.forEach((span) => lane(span.node, yAt(span.from), yAt(span.to), "byzantine"));
   run.down.forEach((span) => lane(span.node, yAt(span.from), yAt(span.to), "down"));
   for (const { event } of rows.filter((row) => run.node[row.event] >= 0)) {
     const [x, top] = [lanes.x(run.node[event]), y.get(event)];
     if (isRemote(run, event)) {
-      svg.append(arrowShape(lanes.x(run.from[event]), y.get(run.cause[event]), x, top, kindColour(run, event)));
+      svg.append(arrowShape(lanes.x(run.from[event]), y.get(run.cause[event]), x, top, kindColour(run, event), run.label(event).marks !== ""));
     } else if (run.from[event] >= 0 && run.kinds[run.kind[event]].type === "MESSAGE" && y.has(run.cause[event])) {
       const sent = y.get(run.cause[event]);
       svg.append(shape("path", { d: `M${x} ${sent}Q${x - 20} ${(sent + top) / 2} ${x} ${top}`, stroke: kindColour(run, event), fill: "none" }));
     }
-    for (const lost of run.undeliveredBy(event).filter((message) => (message.isLost || isHeld(message)) && lanes.x(message.to) !== undefined)) {
+    const missing = [...run.undeliveredBy(event).filter((message) => message.isLost || isHeld(message)), ...run.withheldBy(event)];
+    for (const lost of missing.filter((message) => lanes.x(message.to) !== undefined)) {
       svg.append(shape("path", { d: `M${x} ${top}l${(lanes.x(lost.to) - x) * 0.75} 18m-3 -3l6 6m0 -6l-6 6`, class: "lost" }));
     }
     const isViolation = run.violation && event === run.focus;
@@ -180,8 +190,8 @@ function graph(run, rows, lanes, height) {
   return svg;
 }
 
-/** Returns the arrow of a message, which is dashed if the event that sent it is folded. */
-function arrowShape(fromX, sentY, x, y, colour) {
+/** Returns the arrow of a message, which is dashed if the event that sent it is folded. One that deviates is thick, with a warning sign. */
+function arrowShape(fromX, sentY, x, y, colour, deviates) {
   const fromY = sentY ?? y - 14;
   const length = Math.hypot(x - fromX, y - fromY);
   const [dx, dy] = [((x - fromX) / length) * 4, ((y - fromY) / length) * 4];
@@ -190,5 +200,11 @@ function arrowShape(fromX, sentY, x, y, colour) {
     shape("path", { d: `M${fromX} ${fromY}L${x - dx} ${y - dy}`, "stroke-dasharray": sentY === undefined ? "3 3" : "none" }),
     shape("path", { d: `M${x - dx} ${y - dy}l${-1.7 * dx - 0.6 * dy} ${-1.7 * dy + 0.6 * dx}l${1.2 * dy} ${-1.2 * dx}z` }),
   );
+  if (deviates) {
+    const sign = shape("text", { x: x - 5 * dx, y: y - 5 * dy + 4 });
+    sign.textContent = "⚠";
+    group.setAttribute("class", "deviating");
+    group.append(sign);
+  }
   return group;
 }

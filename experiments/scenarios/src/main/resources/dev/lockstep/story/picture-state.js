@@ -88,7 +88,7 @@ function groupsAt(state, number, nodes, filter) {
       }
     }
   }
-  const order = (group) => (group.name === "key fields" ? 0 : group.isTraced && !group.isOpen && isTopLevel(group) ? 1 : group.isOpen ? 2 : group.isTraced ? 3 : 4);
+  const order = (group) => (group.name === "key fields" || state.rank.has(group.name) ? 0 : group.isTraced && !group.isOpen && isTopLevel(group) ? 1 : group.isOpen ? 2 : group.isTraced ? 3 : 4);
   return { roles, groups: [...groups.values()].filter((group) => group.rows.size > 0).sort((a, b) => order(a) - order(b)) };
 }
 
@@ -101,7 +101,7 @@ function shownRows(state, group, isExpanded) {
   const rank = (row) => state.rank.get(row.path) ?? state.rank.size;
   const rows = [...group.rows.values()].sort((a, b) => rank(a) - rank(b) || naturalOrder(a.path, b.path));
   const hasEnd = group.name !== "fields" && group.name !== "timers" && (group.isOpen || isTopLevel(group)) && !group.isTraced;
-  const usual = group.name === "files" ? rows.slice(0, SHOWN_FILES) : group.name === (state.rank.size > 0 ? "key fields" : "fields") ? rows.slice(0, SHOWN_MARKED) : hasEnd ? rows.slice(-SHOWN_ELEMENTS) : [];
+  const usual = group.name === "files" ? rows.slice(0, SHOWN_FILES) : group.name === (state.rank.size > 0 ? "key fields" : "fields") ? rows.slice(0, Math.max(SHOWN_MARKED, state.rank.size)) : hasEnd ? rows.slice(-SHOWN_ELEMENTS) : [];
   const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_MARKED), ...rows.filter((row) => row.isChanged).slice(0, SHOWN_MARKED), ...rows.filter((row) => row.isUnsynced).slice(0, SHOWN_MARKED)];
   return isExpanded ? rows.slice(0, MAX_GROUP_ROWS) : rows.filter((row) => usual.includes(row) || marked.includes(row));
 }
@@ -140,7 +140,14 @@ function stateTable(view, nodes) {
   head.append(element("td"));
   for (const node of nodes) {
     const cell = element("th", run.nodes[node], node === run.node[view.selected] ? "acting" : "");
-    cell.append(valueButton(view, roles.get(node)));
+    const periods = run.periodsAt(node, view.selected);
+    if (periods.length > 0) {
+      const twins = periods.some((period) => period.hasTwins) ? " (state of the first twin)" : "";
+      cell.append(element("div", "⚠ Byzantine: " + periods.map((period) => period.behaviour).join(", ") + twins, "byzantine"));
+    }
+    if (periods.length === 0 || roles.get(node).write.text !== "up") {
+      cell.append(valueButton(view, roles.get(node)));
+    }
     head.append(cell);
   }
   groups.forEach((group) => table.append(groupBody(view, group, nodes, filter !== "" || view.expanded.has(group.name))));

@@ -178,6 +178,9 @@ function drawLanes(view, pen, ink) {
   const thin = Math.min(1.5, view.step / 3);
   view.lanes.forEach((node) => line(node, view.run.start, view.run.end, ink.faint, thin));
   view.run.roles.forEach((held) => line(held.node, held.from, held.to, ink.role, Math.min(5, view.step / 2)));
+  pen.setLineDash([1, 5]);
+  view.run.byzantine.forEach((period) => line(period.node, period.from, period.to, ink.bad, Math.min(11, view.step * 0.8)));
+  pen.setLineDash([]);
   view.run.down.forEach((time) => {
     line(time.node, time.from, time.to, ink.page, Math.min(7, view.step * 0.8));
     pen.setLineDash([2, 5]);
@@ -190,7 +193,11 @@ function drawNames(view, pen, ink) {
   const every = Math.max(1, Math.ceil(15 / view.step));
   pen.textAlign = "right";
   for (let lane = 0; lane < view.lanes.length; lane += every) {
-    write(pen, view.run.nodes[view.lanes[lane]], view.left - 8, view.y(lane), ink.ink, view.left - 8);
+    const isByzantine = view.run.isEverByzantine(view.lanes[lane]);
+    write(pen, (isByzantine ? "⚠ " : "") + view.run.nodes[view.lanes[lane]], view.left - 8, view.y(lane), ink.ink, view.left - 8);
+    if (isByzantine && view.step > 40) {
+      write(pen, "Byzantine", view.left - 8, view.y(lane) + 14, ink.bad, view.left - 8);
+    }
   }
   pen.textAlign = "left";
 }

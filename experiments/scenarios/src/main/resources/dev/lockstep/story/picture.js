@@ -163,8 +163,8 @@ async function begin() {
   byId("segments").checked = run.state.decisive === 0;
   const linked = eventInAddress(run);
   const opening = [linked, run.decisive, run.focus, run.count - 1].find((event) => event >= 0);
-  // the messages of an application are TCP segments, so its events in the causal trace explain more
-  showTab(view, linked < 0 && (run.state.decisive > 0 || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
+  // the messages of an application are TCP segments, so its events in the causal trace explain more; so do the rounds of a Byzantine failure
+  showTab(view, linked < 0 && (run.state.decisive > 0 || (run.violation && run.byzantine.length > 0) || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
   await view.select(opening ?? -1, linked >= 0);
   revealSelectedSentence();
   if (linked < 0) {

@@ -223,6 +223,7 @@ final class DebugConsole {
         Dispatch event = here.dispatch();
         out.println("#" + event.event() + " at " + DurationText.formatNanos(event.timeNanos()) + ": "
                 + debugger.describe(event) + (event.cause() > 0 ? " (caused by #" + event.cause() + ")" : ""));
+        debugger.deviations(event).forEach(line -> out.println("    " + line));
         here.told().forEach(told -> out.println("    " + told));
         if (here.dispatch().event() == failure.event()) {
             out.println("  ✗ " + failure.invariant() + ": " + failure.detail());
@@ -241,7 +242,7 @@ final class DebugConsole {
                                 .orElse(0);
         for (RunState.NodeState node : state.nodes()) {
             StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-" + width + "s", node.name()));
-            line.append(node.isUp() ? "up  " : "DOWN").append(' ').append(String.join(", ", node.roles()));
+            line.append(node.isUp() ? "up  " : "DOWN").append(' ').append((String.join(", ", node.roles()) + "  " + debugger.behaviours(node.node())).strip());
             node.timers()
                     .forEach((name, expires) -> line.append("  ")
                             .append(name)
@@ -288,14 +289,18 @@ final class DebugConsole {
             out.println(debugger.name(node) + " is down");
             return;
         }
+        if (!debugger.behaviours(node).isEmpty()) {
+            out.println(debugger.name(node) + " is " + debugger.behaviours(node));
+        }
         FieldTree fields = debugger.fields(node);
         List<FieldTree.Slot> all = fields.values().values().stream()
                 .filter(slot -> slot.path().contains(wanted))
+.sorted(Comparator.comparing(slot -> !slot.isKey()))
                 .toList();
         Set<FieldTree.Slot> shown = all.stream()
                 .sorted(Comparator.comparing(
                                 (FieldTree.Slot slot) -> slot.path().contains("["))
-                        .thenComparingInt(FieldTree.Slot::depth))
+                        .thenComparing(slot -> !slot.isKey()).thenComparingInt(FieldTree.Slot::depth))
                 .limit(MAX_FIELDS)
                 .collect(Collectors.toSet());
         all.stream().filter(shown::contains).forEach(slot -> out.println("  " + slot.path() + " = " + slot.text()));

@@ -272,6 +272,10 @@ final class RunComponents implements CheckedRun {
         return deployment.capabilities().isUpgradable() ? unappliedOverrides.undecided() : List.of();
     }
 
+    Adversary adversary() {
+        return adversary;
+    }
+
     LiveOptions liveOptions() {
         return liveOptions;
     }

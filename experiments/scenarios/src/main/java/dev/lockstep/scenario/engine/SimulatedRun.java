@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.byzantine.DeviationListener;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -82,6 +83,10 @@ public final class SimulatedRun {
 
     public void threads(int count) {
         driver.threads(count);
+    }
+
+    public void listenToDeviations(DeviationListener listener) {
+        driver.wired().components().adversary().compromises().listen(listener);
     }
 
     public void listenToWindows(WindowListener listener) {

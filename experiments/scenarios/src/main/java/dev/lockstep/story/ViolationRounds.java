@@ -1,0 +1,123 @@
+package dev.lockstep.story;
+
+import dev.lockstep.byzantine.MessageRound;
+import dev.lockstep.node.Envelope;
+import dev.lockstep.node.Message;
+import dev.lockstep.state.Parts;
+import dev.lockstep.story.EventGraph.Transmission;
+import dev.lockstep.trace.Dispatch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the rounds that decided the index of a violation, and the messages between replicas in them. These are the rounds
+ * whose messages name the index or contain its blocks or commands. In a chained protocol, a later round commits a block,
+ * so the rounds in between follow.
+ */
+final class ViolationRounds {
+
+    /** The fields that tell apart equal votes of different replicas. */
+    private static final Pattern SENDER =
+            Pattern.compile("(?i)(replica|voter|sender|from|node|signer|author|validator)(Id)?|sig|signature|mac|auth.*");
+
+    /** The number of earliest rounds that count as proposing a value. Later ones may only repeat it as an ancestor. */
+    private static final int MAX_ROUNDS = 12;
+
+    private final Recording recording;
+    private final List<Transmission> messages = new ArrayList<>();
+
+    /** For each round, 0 if it has a value of the violation, or else its distance in events from a commit. */
+    private final Map<Long, Long> ranks = new TreeMap<>();
+
+    ViolationRounds(Recording recording) {
+        this.recording = recording;
+        TracedValues values = new TracedValues(recording);
+        boolean isBft = !recording.recorder().deviations().periods().isEmpty() || values.hasBlocks();
+        if (isBft && recording.violation() != null) {
+            scan(values);
+            recording.indexEvents().decisions().forEach(decision -> addRoundsBefore(decision.event()));
+        }
+    }
+
+    /** Collects the messages from the first one that concerns the violation. */
+    private void scan(TracedValues values) {
+        for (Dispatch event : recording.graph().dispatches()) {
+            if (event.event() > recording.focusEvent() || !recording.cluster().isReplica(event.node())) {
+                continue;
+            }
+            Message previous = null;
+            for (Transmission sent : recording.graph().sentBy(event.event())) {
+                OptionalLong round = MessageRound.of(sent.message());
+                if (round.isEmpty() || !isBetweenReplicas(sent)) {
+                    continue;
+                }
+                if (ranks.size() < MAX_ROUNDS && !sent.message().equals(previous) && concerns(values, sent.message())) {
+                    ranks.put(round.getAsLong(), 0L);
+                }
+                previous = sent.message();
+                if (!ranks.isEmpty()) {
+                    messages.add(sent);
+                }
+            }
+        }
+    }
+
+    private boolean isBetweenReplicas(Transmission sent) {
+        Dispatch delivery = recording.graph().event(sent.delivery());
+        return recording.cluster().isReplica(sent.to())
+                && recording.isInFailedGroup(sent.to())
+                && (delivery == null || !recording.graph().isSyncCompletion(delivery));
+    }
+
+    private boolean concerns(TracedValues values, Message message) {
+        return values.tags(message) != 0
+                || (recording.scope().indexes().isEmpty() && recording.scope().sharedWith(message) > 0);
+    }
+
+    private void addRoundsBefore(long commit) {
+        Dispatch event = recording.graph().event(commit);
+        Long entry = event != null && event.content() instanceof Message trigger
+                ? recording.scope().entryOf(Envelope.open(trigger))
+                : null;
+        if (entry == null || !recording.scope().indexes().contains(entry)) {
+            messages.stream()
+                    .filter(sent -> sent.cause() < commit)
+                    .forEach(sent ->
+                            ranks.merge(MessageRound.of(sent.message()).orElseThrow(), commit - sent.cause(), Math::min));
+        }
+    }
+
+    boolean contains(Message message) {
+        return rank(message) < Long.MAX_VALUE;
+    }
+
+    /** Returns a number that is lower for the messages of more relevant rounds. */
+    long rank(Message message) {
+        OptionalLong round = MessageRound.of(message);
+        return round.isEmpty() ? Long.MAX_VALUE : ranks.getOrDefault(round.getAsLong(), Long.MAX_VALUE);
+    }
+
+    /** Returns the messages of the rounds, the most relevant rounds first. */
+    List<Transmission> messages() {
+        return messages.stream()
+                .filter(sent -> contains(sent.message()))
+                .sorted(Comparator.comparingLong(sent -> rank(sent.message())))
+                .toList();
+    }
+
+    /** Returns a key that the messages of different senders share if they say the same. */
+    static Object statement(Message message) {
+        List<Object> key = new ArrayList<>(List.of(message.kindName()));
+        Parts.fields(Envelope.open(message), (field, value) -> {
+            if (!SENDER.matcher(field).matches()) {
+                key.add(List.of(field, value instanceof Message part ? part.contentHash() : value));
+            }
+        });
+        return key;
+    }
+}
