@@ -130,7 +130,7 @@ public final class ContentText {
 
     private void append(String field, @Nullable Object boxed) {
         Object value = ClassShape.unboxed(boxed);
-        if (value instanceof Long digest && digests != null && Digests.isDigest(field, value)) {
+        if (value instanceof Long digest && digests != null && digests.isKnown(field, digest)) {
             text.append(digests.name(digest));
         } else if (value instanceof Value written) {
             text.append(OperationText.value(written));

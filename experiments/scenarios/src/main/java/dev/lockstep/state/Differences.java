@@ -1,5 +1,6 @@
 package dev.lockstep.state;
 
+import java.util.Comparator;
 import dev.lockstep.node.Displayed;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -29,10 +30,12 @@ public final class Differences {
         this.digests = digests;
     }
 
-    /** Returns the differences in the order in which the fields are displayed. */
+    /** Returns the differences with the shortest paths first, and otherwise in the order of the fields. */
     public static List<Difference> between(Object before, Object after, Digests digests) {
         Differences differences = new Differences(digests);
         differences.compare("", before, after, 0);
+        differences.found.sort(Comparator.comparingLong(difference ->
+ difference.path().chars().filter(letter -> letter == '.' || letter == '[').count()));
         return differences.found;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.state;
 
+import java.util.regex.Pattern;
 import java.util.Optional;
 import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
@@ -24,6 +25,8 @@ public final class Digests {
 
     /** A smaller number in a field named like a digest is a count or a placeholder. */
     private static final long MIN_MAGNITUDE = 1L << 32;
+
+    private static final Pattern BLOCK = Pattern.compile(".*(block|parent)(id)?");
 
     private static final int MAX_COMMANDS = 2;
 
@@ -61,13 +64,18 @@ public final class Digests {
             return false;
         }
         String name = field.toLowerCase(Locale.ROOT);
-        return name.contains("digest") || name.contains("hash");
+        return name.contains("digest") || name.contains("hash") || BLOCK.matcher(name).matches();
     }
 
     /** Returns the commands that a digest stands for; none if they are unknown. */
     public List<Operation> commands(long digest) {
         newMessages.get().forEach(this::learn);
         return contents.getOrDefault(digest, List.of());
+    }
+
+    /** Returns whether a number is a digest: its field is named like one, or a message has it in such a field. */
+    boolean isKnown(String field, long number) {
+        return isDigest(field, number) || holdersByDigest.containsKey(number);
     }
 
     /** Returns the name of the digest of a value, if a message contains that digest. */
@@ -103,8 +111,8 @@ public final class Digests {
         Parts.visit(message, (unused, part) -> {
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
-                    if (isDigest(field, value)) {
-                        holdersByDigest.putIfAbsent((Long) value, part);
+                    if (isDigest(field, value) && (part instanceof Record || part instanceof Message)) {
+ holdersByDigest.putIfAbsent((Long) value, part);
                     }
                     if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
                             && isDigest(field, value)) {

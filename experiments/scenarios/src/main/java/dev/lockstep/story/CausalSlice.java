@@ -147,10 +147,12 @@ final class CausalSlice {
         if (recording.recorder().deviations().periods().isEmpty()) {
             return;
         }
-        List<List<Send>> ranked = new MessageTrace(recording).ranked(this::changesFields);
+        MessageTrace messages = new MessageTrace(recording);
+        List<List<Send>> ranked = messages.ranked(this::changesFields);
+        long decisive = Math.min(DECISIVE_DEVIATIONS, messages.decisive(ranked));
         for (int rank = 0; rank < Math.min(MAX_EVENTS, ranked.size()); rank++) {
             List<Send> copies = ranked.get(rank);
-            int distance = rank < DECISIVE_DEVIATIONS ? -1 : HANDLED_VALUE + rank;
+            int distance = rank < decisive ? -1 : HANDLED_VALUE + UNINVOLVED_NODE + rank;
             startFromCopy(copies, distance);
             startFromCopy(recording.formatter().deviations().conflicts(copies.get(0)), distance);
         }

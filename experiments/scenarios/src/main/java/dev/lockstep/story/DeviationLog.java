@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.BitSet;
 import dev.lockstep.node.Internal;
 
 import dev.lockstep.host.NodeLifecycle;
@@ -31,6 +32,9 @@ public final class DeviationLog implements DeviationListener {
     static final int NO_TWIN = -1;
 
     private static final int MAX_EVENTS = 100_000;
+
+    /** A type of which one instance sends more different messages in a round is not a proposal or a vote. */
+    private static final int MAX_BROADCASTS = 3;
 
     private final List<Period> periods = new ArrayList<>();
     private final TreeMap<Long, Activity> byEvent = new TreeMap<>();
@@ -96,6 +100,11 @@ public final class DeviationLog implements DeviationListener {
             this.message = message;
             this.original = message;
             this.hash = hashOf(message);
+        }
+
+        /** Returns the twin that sent it. A node without twins is its own first instance. */
+        int instance() {
+            return Math.max(0, twin);
         }
 
         boolean is(int receiver, Message other) {
@@ -233,37 +242,47 @@ periodsOf(node, event).forEach(period -> period.hasTwins = true);
     }
 
     /**
-     * Returns the sender's messages of the same type and round with other content. If the code of one instance sends
-     * several such messages itself, as it may to different nodes, only the versions of one original qualify.
+     * Returns the sender's messages of the same type and round whose content differs because of twins or alterations. If
+     * its code does not send all nodes the same in a round, only the versions of one original qualify.
      */
     List<Send> otherVersions(Send send) {
         if (send.kind == Kind.WITHHELD || send.round.isEmpty()) {
             return List.of();
         }
-        boolean isUnique = hasOneOriginalPerTwin(send.round);
-        return (isUnique ? send.round : sentBy(send.event))
+        boolean isBroadcast = isBroadcast(send.round);
+        return (isBroadcast ? send.round : sentBy(send.event))
                 .stream()
                 .filter(other -> other.hash != send.hash && other.kind != Kind.WITHHELD)
-                .filter(other -> isUnique
+                .filter(other -> other.instance() != send.instance()
+                        || other.kind != Kind.UNCHANGED
+                        || send.kind != Kind.UNCHANGED)
+                .filter(other -> isBroadcast
                         || (send.original != null
                                 && send.original.equals(other.original)
                                 && roundOf(other).equals(roundOf(send))))
                 .toList();
     }
 
-    private static boolean hasOneOriginalPerTwin(List<Send> round) {
-        Map<Integer, Long> byTwin = new TreeMap<>();
+    /** Returns false if the code of an instance sent many different messages, or different ones to different nodes. */
+    private static boolean isBroadcast(List<Send> round) {
+        Map<Integer, Map<Long, BitSet>> receivers = new TreeMap<>();
         for (Send send : round) {
             Message original = send.original;
             // the original of an altered message may belong to another round
-            if (original != null && MessageRound.of(original).equals(MessageRound.of(send.message))) {
-                long hash = hashOf(original);
-                if (hash != byTwin.computeIfAbsent(Math.max(0, send.twin), first -> hash)) {
+            if (original != null
+                    && (send.kind != Kind.ALTERED || MessageRound.of(original).equals(MessageRound.of(send.message)))) {
+                Map<Long, BitSet> byContent = receivers.computeIfAbsent(send.instance(), first -> new TreeMap<>());
+                byContent
+                        .computeIfAbsent(send.kind == Kind.ALTERED ? hashOf(original) : send.hash, first -> new BitSet())
+                        .set(send.to);
+                if (byContent.size() > MAX_BROADCASTS) {
                     return false;
                 }
             }
         }
-        return true;
+        return receivers.values().stream()
+                .map(Map::values)
+                .allMatch(sets -> sets.stream().allMatch(one -> sets.stream().allMatch(one::intersects)));
     }
 
     List<Period> periods() {

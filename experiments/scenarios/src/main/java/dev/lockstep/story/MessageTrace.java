@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 final class MessageTrace {
 
     private static final int STATEMENTS_PER_SENTENCE = 2;
+    private static final int SENTENCES_PER_OTHER_DEVIATION = 8;
+    private static final int MIN_DECISIVE = 3;
     private static final String INDENT = "\n           ";
 
     private final Recording recording;
@@ -78,6 +80,15 @@ final class MessageTrace {
                 .toList();
     }
 
+    /** Returns how many of the ranked messages are of the violation's rounds; if none is, the first few stand in. */
+    long decisive(List<List<Send>> ranked) {
+        long inRounds = ranked.stream()
+                .map(copies -> copies.get(0))
+                .filter(send -> send.kind != Kind.WITHHELD && rounds.contains(send.message))
+                .count();
+        return inRounds > 0 ? inRounds : MIN_DECISIVE;
+    }
+
     private boolean isActedUpon(Send send, Predicate<Dispatch> changesState) {
         Dispatch delivery = graph.event(send.delivery);
         return delivery != null
@@ -91,14 +102,15 @@ final class MessageTrace {
     List<Sentence> sentences(int limit) {
         List<Sentence> sentences = new ArrayList<>();
         Set<Object> shown = new LinkedHashSet<>();
+        List<List<Send>> ranked = ranked(event -> false);
+        long wanted = Math.min(limit, decisive(ranked) + limit / SENTENCES_PER_OTHER_DEVIATION);
         int omitted = 0;
-        int others = 0;
-        for (List<Send> copies : ranked(event -> false)) {
+        for (int rank = 0; rank < ranked.size(); rank++) {
+            List<Send> copies = ranked.get(rank);
             Send first = copies.get(0);
-            boolean isInRounds = first.kind != Kind.WITHHELD && rounds.contains(first.message);
             if (shown.contains(version(first))) {
                 continue;
-            } else if (graph.event(first.event) == null || sentences.size() >= limit || (!isInRounds && ++others > (limit + 3) / 4)) {
+            } else if (graph.event(first.event) == null || rank >= wanted) {
                 omitted++;
                 continue;
             }
@@ -143,14 +155,14 @@ final class MessageTrace {
             if (reached.isEmpty()) {
                 reached = receivers;
             } else {
-                others.add(sender(ofSender.get(0)) + (receivers.equals(reached) ? "" : " (reaches " + receivers + ")"));
+                others.add(sender(ofSender) + (receivers.equals(reached) ? "" : " (reaches " + receivers + ")"));
             }
         }
         Dispatch sending = graph.event(first.cause());
         return sentence(
                 first.cause(),
                 first.from(),
-                sender(first) + (sending == null ? "" : ", on " + recording.formatter().trigger(sending) + ",")
+                sender(copies) + (sending == null ? "" : ", on " + recording.formatter().trigger(sending) + ",")
                         + " sends " + recording.formatter().content(first.message(), ContentText.MAX_LENGTH)
                         + ", which reaches " + reached
                         + (others.isEmpty()
@@ -158,7 +170,13 @@ final class MessageTrace {
                                 : (others.size() == 1 ? "; so does " : "; so do ") + EventFormatter.listed(others)));
     }
 
-    private String sender(Transmission sent) {
+    /** Names the first sender. Only a copy for another node tells its twin. */
+    private String sender(List<Transmission> copies) {
+        Transmission first = copies.get(0);
+        Transmission sent = copies.stream()
+                .filter(copy -> copy.cause() == first.cause() && copy.to() != first.from())
+                .findFirst()
+                .orElse(first);
         return text.name(sent.from(), sent.cause())
                 + DeviationText.parenthesized(DeviationText.twin(log.find(sent)));
     }

@@ -76,7 +76,7 @@ final class ViolationRounds {
 
     private boolean concerns(TracedValues values, Message message) {
         return values.tags(message) != 0
-                || (recording.scope().indexes().isEmpty() && recording.scope().sharedWith(message) > 0);
+                || (recording.scope().indexes().isEmpty() && recording.scope().isRelated(message));
     }
 
     private void addRoundsBefore(long commit) {

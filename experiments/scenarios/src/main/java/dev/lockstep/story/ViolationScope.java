@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ReplicaProgress;
 import java.util.ArrayList;
 import com.google.common.collect.Iterables;
@@ -61,7 +62,7 @@ final class ViolationScope {
 
     /**
      * Returns the entities that a violation names. If it names no node and no value, falls back to its node and the
-     * fields of the event that the invariant was observing.
+     * fields of the event that the invariant was observing. So does one that names only nodes, if that event has a height.
      *
      * @param events the most recent events of the failed run, oldest first
      */
@@ -71,7 +72,8 @@ final class ViolationScope {
         ProtocolEvent violating = violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
         scope.excludesHeights = violating instanceof ReplicaProgress && !hasHeight(violating);
         scope.excludesLogIndexes = violating != null && hasHeight(violating);
-        if (violation == null || violation.node() < 0 || !scope.nodes.isEmpty() || !scope.subjects.isEmpty()) {
+        boolean namesEnough = !scope.subjects.isEmpty() || (!scope.nodes.isEmpty() && !scope.excludesLogIndexes);
+        if (violation == null || violation.node() < 0 || namesEnough) {
             return scope;
         }
         scope.nodes.set(violation.node());
@@ -168,8 +170,17 @@ final class ViolationScope {
         return subjects.equals(other.subjects);
     }
 
-    /** Returns how many values other than nodes an event or a message has in common with the violation. */
-    int sharedWith(Object event) {
+    /** Returns how many values other than nodes the event has in common with the violation. */
+    int sharedWith(ProtocolEvent event) {
+        return countShared(event);
+    }
+
+    /** Returns whether a message, or a record inside it, has a value in common with the violation. */
+    boolean isRelated(Message message) {
+        return countShared(message) > 0;
+    }
+
+    private int countShared(Object event) {
         if (subjects.isEmpty() || !countsLike(event)) {
             return 0;
         }
