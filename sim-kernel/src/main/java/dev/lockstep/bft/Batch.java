@@ -1,7 +1,7 @@
 package dev.lockstep.bft;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.node.Displayed;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.replication.ClientMessage.Request;
 import java.util.List;

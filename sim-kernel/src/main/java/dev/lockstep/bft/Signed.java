@@ -1,7 +1,7 @@
 package dev.lockstep.bft;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.node.Envelope;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;

@@ -1,7 +1,5 @@
 package dev.lockstep.node;
 
-
-
 /** A value that explanations show as another one, followed by a remark such as {@code signed by 2}. */
 @Internal
 public interface Displayed {

@@ -13,7 +13,6 @@ import dev.lockstep.state.Digests;
 import dev.lockstep.state.FieldTree;
 import dev.lockstep.state.StorageState;
 import dev.lockstep.store.Capsule;
-import dev.lockstep.story.EventWords;
 import dev.lockstep.story.Futures;
 import dev.lockstep.story.Recording;
 import dev.lockstep.trace.Dispatch;

@@ -1,7 +1,5 @@
 package dev.lockstep.debug;
 
-import dev.lockstep.state.Digests;
-import dev.lockstep.story.DeviationLog;
 import com.google.common.collect.Lists;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeLifecycle;
@@ -14,8 +12,10 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.state.Digests;
 import dev.lockstep.state.StateRecorder;
 import dev.lockstep.state.StorageState;
+import dev.lockstep.story.DeviationLog;
 import dev.lockstep.story.EventWords;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;

@@ -1,10 +1,9 @@
 package dev.lockstep.state;
 
-import java.util.Comparator;
-import dev.lockstep.node.KeyField;
 import com.google.common.primitives.Primitives;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Derived;
+import dev.lockstep.node.KeyField;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,7 +163,9 @@ record ClassShape(
         fields.sort(Comparator.comparing(field -> !isKey(field)));
         Method toString = type.getMethod("toString");
         boolean isGenerated = type.isRecord() && Modifier.isFinal(toString.getModifiers());
-        boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated && fields.stream().noneMatch(ClassShape::isKey);
+        boolean hasOwnText = toString.getDeclaringClass() != Object.class
+                && !isGenerated
+                && fields.stream().noneMatch(ClassShape::isKey);
         boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         return new ClassShape(
                 nameOf(type),

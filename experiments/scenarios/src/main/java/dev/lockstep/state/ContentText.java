@@ -1,10 +1,10 @@
 package dev.lockstep.state;
 
-import dev.lockstep.node.Displayed;
-import dev.lockstep.node.Message;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.hosting.EncodedMessage;
+import dev.lockstep.node.Displayed;
+import dev.lockstep.node.Message;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Value;
@@ -101,7 +101,9 @@ public final class ContentText {
 
     /** Returns what the wrappers of a value say about it, such as who signed it. */
     public static String remarks(Object value) {
-        return value instanceof Displayed wrapper ? (remarks(wrapper.displayed()) + " " + wrapper.remark()).strip() : "";
+        return value instanceof Displayed wrapper
+                ? (remarks(wrapper.displayed()) + " " + wrapper.remark()).strip()
+                : "";
     }
 
     /** Returns the value inside all wrappers. */

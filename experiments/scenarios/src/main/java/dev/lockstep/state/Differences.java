@@ -1,9 +1,10 @@
 package dev.lockstep.state;
 
-import java.util.Comparator;
+import com.google.common.base.Strings;
 import dev.lockstep.node.Displayed;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class Differences {
 
     private static final int MAX_DEPTH = 8;
     private static final int MAX_VALUE_LENGTH = 100;
+    private static final int MAX_COMPARED_LENGTH = 4_000;
 
     private final Digests digests;
     private final List<Difference> found = new ArrayList<>();
@@ -34,8 +36,11 @@ public final class Differences {
     public static List<Difference> between(Object before, Object after, Digests digests) {
         Differences differences = new Differences(digests);
         differences.compare("", before, after, 0);
-        differences.found.sort(Comparator.comparingLong(difference ->
- difference.path().chars().filter(letter -> letter == '.' || letter == '[').count()));
+        differences.found.sort(Comparator.comparingLong(difference -> difference
+                .path()
+                .chars()
+                .filter(letter -> letter == '.' || letter == '[')
+                .count()));
         return differences.found;
     }
 
@@ -62,9 +67,14 @@ public final class Differences {
         if (before instanceof Displayed || after instanceof Displayed) {
             add(child(path, "signature"), ContentText.remarks(before), ContentText.remarks(after));
             compare(path, ContentText.displayed(before), ContentText.displayed(after), depth);
-        } else if (!elements.isEmpty() && elements.size() == Parts.sequence(after).size()) {
+        } else if (!elements.isEmpty()
+                && elements.size() == Parts.sequence(after).size()) {
             for (int i = 0; i < elements.size(); i++) {
-                compare(path + "[" + i + "]", elements.get(i), Parts.sequence(after).get(i), depth);
+                compare(
+                        path + "[" + i + "]",
+                        elements.get(i),
+                        Parts.sequence(after).get(i),
+                        depth);
             }
         } else if (before.getClass() == after.getClass() && ContentText.hasVisibleParts(before)) {
             for (Field field : shape.fields()) {
@@ -79,12 +89,19 @@ public final class Differences {
 
     private void add(String path, String before, String after) {
         if (!before.equals(after)) {
-            found.add(new Difference(path, before, after));
+            int skipped = Math.max(before.length(), after.length()) <= MAX_VALUE_LENGTH
+                    ? 0
+                    : Strings.commonPrefix(before, after).lastIndexOf(' ') + 1;
+            found.add(new Difference(path, shortened(before, skipped), shortened(after, skipped)));
         }
     }
 
     private String text(String path, @Nullable Object value) {
-        return ContentText.of(path.substring(path.lastIndexOf('.') + 1), value, MAX_VALUE_LENGTH, digests);
+        return ContentText.of(path.substring(path.lastIndexOf('.') + 1), value, MAX_COMPARED_LENGTH, digests);
+    }
+
+    private static String shortened(String text, int skipped) {
+        return ContentText.truncated((skipped == 0 ? "" : "…") + text.substring(skipped), MAX_VALUE_LENGTH);
     }
 
     private static String child(String path, String field) {

@@ -1,7 +1,5 @@
 package dev.lockstep.state;
 
-import java.util.regex.Pattern;
-import java.util.Optional;
 import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Operation;
@@ -11,9 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,9 @@ public final class Digests {
             return false;
         }
         String name = field.toLowerCase(Locale.ROOT);
-        return name.contains("digest") || name.contains("hash") || BLOCK.matcher(name).matches();
+        return name.contains("digest")
+                || name.contains("hash")
+                || BLOCK.matcher(name).matches();
     }
 
     /** Returns the commands that a digest stands for; none if they are unknown. */
@@ -112,7 +114,7 @@ public final class Digests {
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
                     if (isDigest(field, value) && (part instanceof Record || part instanceof Message)) {
- holdersByDigest.putIfAbsent((Long) value, part);
+                        holdersByDigest.putIfAbsent((Long) value, part);
                     }
                     if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
                             && isDigest(field, value)) {

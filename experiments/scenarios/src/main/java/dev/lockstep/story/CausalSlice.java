@@ -1,9 +1,8 @@
 package dev.lockstep.story;
 
-import dev.lockstep.story.DeviationLog.Send;
-import dev.lockstep.node.Envelope;
 import com.google.common.collect.Iterables;
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Telling;
@@ -12,6 +11,7 @@ import dev.lockstep.state.StateHistory;
 import dev.lockstep.state.StateHistory.Section;
 import dev.lockstep.state.StateHistory.Variable;
 import dev.lockstep.state.StateHistory.Write;
+import dev.lockstep.story.DeviationLog.Send;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -339,11 +339,13 @@ final class CausalSlice {
         Map<String, Object> identifiers = new HashMap<>();
         boolean[] isSame = {true};
         for (Dispatch event : List.of(one, other)) {
-            Parts.fields(event.content() instanceof Message message ? Envelope.open(message) : event.content(), (field, value) -> {
-                if (ViolationScope.namesEntry(field, value) || field.equals("operationId")) {
-                    isSame[0] &= value.equals(identifiers.computeIfAbsent(field, first -> value));
-                }
-            });
+            Parts.fields(
+                    event.content() instanceof Message message ? Envelope.open(message) : event.content(),
+                    (field, value) -> {
+                        if (ViolationScope.namesEntry(field, value) || field.equals("operationId")) {
+                            isSame[0] &= value.equals(identifiers.computeIfAbsent(field, first -> value));
+                        }
+                    });
         }
         return isSame[0];
     }

@@ -6,7 +6,6 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +126,9 @@ final class CausalTraceBuilder {
         if (!others.isEmpty()) {
             text.append(", and so ")
                     .append(others.stream().distinct().count() == 1 ? "does " : "do ")
-                    .append(EventFormatter.listed(others.stream().map(node -> formatter.name(node, observed.event())).toList()));
+                    .append(EventFormatter.listed(others.stream()
+                            .map(node -> formatter.name(node, observed.event()))
+                            .toList()));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {

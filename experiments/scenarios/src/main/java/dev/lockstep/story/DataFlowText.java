@@ -128,7 +128,11 @@ final class DataFlowText {
             details.add(BLOCKING_SYNC);
         }
         details.addAll(sent(event, shown));
-        details.addAll(formatter.deviations().sent(log.sentBy(event.event()).stream().filter(send -> !formatter.deviations().marks(send).isEmpty()).toList()));
+        details.addAll(formatter
+                .deviations()
+                .sent(log.sentBy(event.event()).stream()
+                        .filter(send -> !formatter.deviations().marks(send).isEmpty())
+                        .toList()));
         Violation violation = recording.violation();
         if (violation != null && event.event() == recording.focusEvent()) {
             details.add(
@@ -288,7 +292,7 @@ final class DataFlowText {
     /** Lists the ordinary messages of an event, preferring those that later steps receive and those about the traced values. */
     private List<String> sent(Dispatch event, List<Dispatch> shown) {
         Map<Long, List<Transmission>> byContent = graph.sentBy(event.event()).stream()
-.filter(sent -> formatter.deviations().marks(log.find(sent)).isEmpty())
+                .filter(sent -> formatter.deviations().marks(log.find(sent)).isEmpty())
                 .collect(Collectors.groupingBy(
                         sent -> sent.message().contentHash(), LinkedHashMap::new, Collectors.toList()));
         Set<Long> steps = shown.stream().map(Dispatch::event).collect(Collectors.toSet());
@@ -319,7 +323,8 @@ final class DataFlowText {
                 .map(count -> count.getKey() + (count.getValue() == 1 ? "" : " (" + count.getValue() + " times)"))
                 .toList();
         return "sends " + flow.values().text(copies.get(0).message(), ContentText.MAX_LENGTH) + " to "
-                + String.join(", ", withRest(receivers, counts.size(), "node")) + DeviationText.parenthesized(DeviationText.twin(log.find(copies.get(0))));
+                + String.join(", ", withRest(receivers, counts.size(), "node"))
+                + DeviationText.parenthesized(DeviationText.twin(log.find(copies.get(0))));
     }
 
     private static String remark(Dispatch sending, Transmission copy) {

@@ -1,25 +1,28 @@
 package dev.lockstep.story;
 
-import java.util.BitSet;
-import dev.lockstep.node.Internal;
-
-import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.node.LookupOnly;
-import dev.lockstep.node.ProtocolEvent;
+import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import dev.lockstep.byzantine.DeviationListener;
 import dev.lockstep.byzantine.MessageRound;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Envelope;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.Message;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Parts;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ public final class DeviationLog implements DeviationListener {
     static final int NO_TWIN = -1;
 
     private static final int MAX_EVENTS = 100_000;
+    private static final int MAX_POSTPONED = 500;
 
     /** A type of which one instance sends more different messages in a round is not a proposal or a vote. */
     private static final int MAX_BROADCASTS = 3;
@@ -39,6 +43,10 @@ public final class DeviationLog implements DeviationListener {
     private final List<Period> periods = new ArrayList<>();
     private final TreeMap<Long, Activity> byEvent = new TreeMap<>();
     private final Map<List<Object>, List<Send>> rounds = new HashMap<>();
+
+    /** Alterations that a twin has not sent yet. It may send them in a later event, or never. */
+    private final Queue<Send> postponed = EvictingQueue.create(MAX_POSTPONED);
+
     private long event;
     private long discarded;
     private boolean isStopped;
@@ -125,12 +133,14 @@ public final class DeviationLog implements DeviationListener {
     public void dispatched(Dispatch dispatch) {
         event = dispatch.event();
         if (!periods.isEmpty() && EventGraph.isRemote(dispatch) && isByzantine(dispatch.from(), dispatch.cause())) {
-            Send send = sendOf(
-                    dispatch.cause(),
-                    dispatch.from(),
-                    dispatch.node(),
-                    (Message) dispatch.content(),
-                    known -> known.delivery == 0 || known.kind != Kind.INJECTED);
+            Message message = (Message) dispatch.content();
+            // an injected copy may be followed by the original
+            Send send = first(
+                            sentBy(dispatch.cause()),
+                            dispatch.node(),
+                            message,
+                            known -> known.delivery == 0 || known.kind != Kind.INJECTED)
+                    .orElseGet(() -> add(new Send(dispatch.cause(), dispatch.from(), dispatch.node(), message)));
             send.delivery = send.delivery == 0 ? event : send.delivery;
         }
     }
@@ -158,9 +168,9 @@ public final class DeviationLog implements DeviationListener {
     @Override
     public void altered(int node, String behaviour, int to, @Nullable Message original, List<Message> sent) {
         if (isStopped) {
- return;
-}
-List<Message> added = new ArrayList<>(sent);
+            return;
+        }
+        List<Message> added = new ArrayList<>(sent);
         Message replaced = original != null && added.remove(original) ? null : original;
         if (replaced != null && added.isEmpty()) {
             Send withheld = add(new Send(event, node, to, replaced));
@@ -168,7 +178,8 @@ List<Message> added = new ArrayList<>(sent);
             withheld.behaviour = behaviour;
         }
         for (Message message : added) {
-            Send send = sendOf(event, node, to, message, known -> known.kind == Kind.UNCHANGED);
+            Send send = first(sentBy(event), to, message, known -> known.kind == Kind.UNCHANGED)
+                    .orElseGet(() -> addOrPostpone(new Send(event, node, to, message)));
             send.kind = replaced == null ? Kind.INJECTED : Kind.ALTERED;
             send.behaviour = behaviour;
             send.original = replaced;
@@ -178,9 +189,9 @@ List<Message> added = new ArrayList<>(sent);
     @Override
     public void handledByTwin(int node, int twin) {
         if (isStopped) {
- return;
-}
-periodsOf(node, event).forEach(period -> period.hasTwins = true);
+            return;
+        }
+        periodsOf(node, event).forEach(period -> period.hasTwins = true);
         List<Integer> twins = activity(event).twins;
         if (!twins.contains(twin)) {
             twins.add(twin);
@@ -189,16 +200,31 @@ periodsOf(node, event).forEach(period -> period.hasTwins = true);
 
     @Override
     public void sentByTwin(int node, int twin, int to, Message message) {
-        if (to != node && !isStopped) {
-            sendOf(event, node, to, message, known -> known.twin == NO_TWIN).twin = twin;
+        if (to == node || isStopped) {
+            return;
         }
+        Send send = add(new Send(event, node, to, message));
+        send.twin = twin;
+        first(postponed, to, message, known -> known.from == node).ifPresent(alteration -> {
+            postponed.remove(alteration);
+            send.kind = alteration.kind;
+            send.behaviour = alteration.behaviour;
+            send.original = alteration.original;
+        });
     }
 
-    private Send sendOf(long sending, int from, int to, Message message, Predicate<Send> isEligible) {
-        return sentBy(sending).stream()
-                .filter(known -> known.is(to, message) && isEligible.test(known))
-                .findFirst()
-                .orElseGet(() -> add(new Send(sending, from, to, message)));
+    private static Optional<Send> first(Collection<Send> sends, int to, Message message, Predicate<Send> isEligible) {
+        return sends.stream()
+                .filter(known -> isEligible.test(known) && known.is(to, message))
+                .findFirst();
+    }
+
+    private Send addOrPostpone(Send send) {
+        if (twinsOf(event).isEmpty()) {
+            return add(send);
+        }
+        postponed.add(send);
+        return send;
     }
 
     private Send add(Send send) {
@@ -252,15 +278,15 @@ periodsOf(node, event).forEach(period -> period.hasTwins = true);
         boolean isBroadcast = isBroadcast(send.round);
         return (isBroadcast ? send.round : sentBy(send.event))
                 .stream()
-                .filter(other -> other.hash != send.hash && other.kind != Kind.WITHHELD)
-                .filter(other -> other.instance() != send.instance()
-                        || other.kind != Kind.UNCHANGED
-                        || send.kind != Kind.UNCHANGED)
-                .filter(other -> isBroadcast
-                        || (send.original != null
-                                && send.original.equals(other.original)
-                                && roundOf(other).equals(roundOf(send))))
-                .toList();
+                        .filter(other -> other.hash != send.hash && other.kind != Kind.WITHHELD)
+                        .filter(other -> other.instance() != send.instance()
+                                || other.kind != Kind.UNCHANGED
+                                || send.kind != Kind.UNCHANGED)
+                        .filter(other -> isBroadcast
+                                || (send.original != null
+                                        && send.original.equals(other.original)
+                                        && roundOf(other).equals(roundOf(send))))
+                        .toList();
     }
 
     /** Returns false if the code of an instance sent many different messages, or different ones to different nodes. */
@@ -273,7 +299,8 @@ periodsOf(node, event).forEach(period -> period.hasTwins = true);
                     && (send.kind != Kind.ALTERED || MessageRound.of(original).equals(MessageRound.of(send.message)))) {
                 Map<Long, BitSet> byContent = receivers.computeIfAbsent(send.instance(), first -> new TreeMap<>());
                 byContent
-                        .computeIfAbsent(send.kind == Kind.ALTERED ? hashOf(original) : send.hash, first -> new BitSet())
+                        .computeIfAbsent(
+                                send.kind == Kind.ALTERED ? hashOf(original) : send.hash, first -> new BitSet())
                         .set(send.to);
                 if (byContent.size() > MAX_BROADCASTS) {
                     return false;
@@ -317,10 +344,7 @@ periodsOf(node, event).forEach(period -> period.hasTwins = true);
     }
 
     private @Nullable Send find(long sending, int to, Message message) {
-        return sentBy(sending).stream()
-                .filter(send -> send.is(to, message))
-                .findFirst()
-                .orElse(null);
+        return first(sentBy(sending), to, message, send -> true).orElse(null);
     }
 
     /** Returns the record of the message that an event handles, or null. */

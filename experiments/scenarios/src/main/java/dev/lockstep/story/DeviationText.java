@@ -1,7 +1,7 @@
 package dev.lockstep.story;
 
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Differences;
 import dev.lockstep.state.Differences.Difference;
@@ -80,7 +80,9 @@ final class DeviationText {
     }
 
     static String twins(List<Integer> twins) {
-        return twins.isEmpty() ? "" : twins.size() > 1 ? "both twins" : twins.get(0) == 0 ? "first twin" : "second twin";
+        return twins.isEmpty()
+                ? ""
+                : twins.size() > 1 ? "both twins" : twins.get(0) == 0 ? "first twin" : "second twin";
     }
 
     static String parenthesized(String text) {

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import java.util.Set;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.state.ContentText;
@@ -8,6 +7,7 @@ import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -55,7 +55,8 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
         String head = packed(DiagramHeader.of(recording, window, all.size() - window.size(), events.kinds()));
         Set<Long> described = Sets.union(required.keySet(), flow.state().events());
         String deviations = packed(DiagramDeviations.of(recording, all, described));
-        long size = state.length() + deviations.length()
+        long size = state.length()
+                + deviations.length()
                 + head.length()
                 + columns.stream().mapToLong(String::length).sum();
         if (size > maxBytes * 9 / 10 && window.size() > 1) {
@@ -72,7 +73,9 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
         }
         omissions.addAll(flow.state().omissions());
         return new DiagramData(
-                LockstepMapper.json().write(new Packed(head, state, deviations, columns, contents.blocks())), window, omissions);
+                LockstepMapper.json().write(new Packed(head, state, deviations, columns, contents.blocks())),
+                window,
+                omissions);
     }
 
     private static String packed(Object value) {

@@ -1,7 +1,5 @@
 package dev.lockstep.story;
 
-import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
@@ -24,6 +22,8 @@ import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.protocol.Telling.Weight;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Digests;
 import dev.lockstep.state.Parts;
@@ -134,7 +134,9 @@ final class EventFormatter {
     String sentence(ObservedEvent observed) {
         Description description = describe(observed);
         String clause = description.clause().isEmpty() ? generic(observed.payload()) : description.clause();
-        return description.needsSubject() && observed.node() >= 0 ? name(observed.node(), observed.event()) + " " + clause : clause;
+        return description.needsSubject() && observed.node() >= 0
+                ? name(observed.node(), observed.event()) + " " + clause
+                : clause;
     }
 
     /** Describes a dispatched event with its content. */
@@ -151,7 +153,9 @@ final class EventFormatter {
     String trigger(Dispatch event) {
         if (event.content() instanceof Message message && event.kind() == Dispatch.Kind.MESSAGE) {
             String ports = message instanceof SocketMessage segment ? " " + segment.ports() : "";
-            return ContentText.summary(message, digests) + ports + (EventGraph.isRemote(event) ? " from " + sender(event) : "");
+            return ContentText.summary(message, digests)
+                    + ports
+                    + (EventGraph.isRemote(event) ? " from " + sender(event) : "");
         }
         return (event.kind() == Dispatch.Kind.TIMER ? "timer " : "") + shortened(event.content());
     }

@@ -5,7 +5,6 @@ import com.google.common.collect.Multiset;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;

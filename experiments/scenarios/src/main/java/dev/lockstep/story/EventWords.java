@@ -2,7 +2,6 @@ package dev.lockstep.story;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Digests;

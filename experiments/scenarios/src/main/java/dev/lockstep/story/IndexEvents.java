@@ -1,11 +1,11 @@
 package dev.lockstep.story;
 
-import dev.lockstep.protocol.ReplicaProgress;
-import java.util.ArrayList;
-import dev.lockstep.state.Digests;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ReplicaProgress;
+import dev.lockstep.state.Digests;
 import dev.lockstep.state.Parts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -62,7 +62,8 @@ final class IndexEvents {
     boolean isDecision(ObservedEvent event) {
         return scope.names(event.node())
                 && contains(event)
-                && (event.payload() instanceof ReplicaProgress || !digestsOf(event).isEmpty());
+                && (event.payload() instanceof ReplicaProgress
+                        || !digestsOf(event).isEmpty());
     }
 
     /** Returns the digests in the entry of an event. */

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import java.util.stream.Stream;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.state.StateHistory.Section;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Selects the few fields that best summarize a replica. Those that its author marked come first. The others are scalars that
@@ -38,7 +38,8 @@ final class KeyFields {
 
     KeyFields(StateHistory state, Cluster cluster) {
         List<Variable> scalars = state.variables().stream()
-                .filter(variable -> (variable.section() == Section.FIELD || variable.isKey()) && cluster.isReplica(variable.node()))
+                .filter(variable ->
+                        (variable.section() == Section.FIELD || variable.isKey()) && cluster.isReplica(variable.node()))
                 .filter(variable -> variable.path().indexOf('[') < 0)
                 .toList();
         Map<String, Double> scores = new LinkedHashMap<>();
@@ -53,7 +54,11 @@ final class KeyFields {
             }
         }
         Set<String> names = new HashSet<>();
-        List<String> marked = scalars.stream().filter(Variable::isKey).map(Variable::path).distinct().toList();
+        List<String> marked = scalars.stream()
+                .filter(Variable::isKey)
+                .map(Variable::path)
+                .distinct()
+                .toList();
         marked.forEach(path -> names.add(name(path)));
         Stream<String> guessed = scores.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())

@@ -49,7 +49,9 @@ final class MessageTrace {
             boolean isInPast = send.kind == Kind.WITHHELD
                     ? send.event <= end && past.contains(send.to, send.event)
                     : send.delivery > 0 && send.delivery <= end && past.contains(send.to, send.delivery);
-            if (isInPast && recording.isInFailedGroup(send.from) && !text.marks(send).isEmpty()) {
+            if (isInPast
+                    && recording.isInFailedGroup(send.from)
+                    && !text.marks(send).isEmpty()) {
                 inPast.add(send);
             }
         }
@@ -131,8 +133,10 @@ final class MessageTrace {
         return sentences;
     }
 
+    /** What a Byzantine node sends to itself is not part of the protocol. */
     private boolean deviates(Transmission sent) {
-        return !text.marks(log.find(sent)).isEmpty();
+        return (sent.to() == sent.from() && log.isByzantine(sent.from(), sent.cause()))
+                || !text.marks(log.find(sent)).isEmpty();
     }
 
     private Sentence deviation(List<Send> copies) {
@@ -155,14 +159,17 @@ final class MessageTrace {
             if (reached.isEmpty()) {
                 reached = receivers;
             } else {
-                others.add(sender(ofSender) + (receivers.equals(reached) ? "" : " (reaches " + receivers + ")"));
+                others.add(sender(ofSender.get(0)) + (receivers.equals(reached) ? "" : " (reaches " + receivers + ")"));
             }
         }
         Dispatch sending = graph.event(first.cause());
         return sentence(
                 first.cause(),
                 first.from(),
-                sender(copies) + (sending == null ? "" : ", on " + recording.formatter().trigger(sending) + ",")
+                sender(first)
+                        + (sending == null
+                                ? ""
+                                : ", on " + recording.formatter().trigger(sending) + ",")
                         + " sends " + recording.formatter().content(first.message(), ContentText.MAX_LENGTH)
                         + ", which reaches " + reached
                         + (others.isEmpty()
@@ -170,15 +177,8 @@ final class MessageTrace {
                                 : (others.size() == 1 ? "; so does " : "; so do ") + EventFormatter.listed(others)));
     }
 
-    /** Names the first sender. Only a copy for another node tells its twin. */
-    private String sender(List<Transmission> copies) {
-        Transmission first = copies.get(0);
-        Transmission sent = copies.stream()
-                .filter(copy -> copy.cause() == first.cause() && copy.to() != first.from())
-                .findFirst()
-                .orElse(first);
-        return text.name(sent.from(), sent.cause())
-                + DeviationText.parenthesized(DeviationText.twin(log.find(sent)));
+    private String sender(Transmission sent) {
+        return text.name(sent.from(), sent.cause()) + DeviationText.parenthesized(DeviationText.twin(log.find(sent)));
     }
 
     private String receivers(List<Transmission> copies) {
@@ -193,8 +193,9 @@ final class MessageTrace {
                 ? "no node"
                 : others == recording.cluster().replicas() - 1
                         ? "all replicas"
-                        : EventFormatter.listed(
-                                reached.stream().map(recording.formatter()::name).toList());
+                        : EventFormatter.listed(reached.stream()
+                                .map(recording.formatter()::name)
+                                .toList());
     }
 
     private List<Sentence> omissions(long deviating, long statements) {

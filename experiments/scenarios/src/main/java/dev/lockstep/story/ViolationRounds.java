@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
@@ -22,8 +23,8 @@ import java.util.regex.Pattern;
 final class ViolationRounds {
 
     /** The fields that tell apart equal votes of different replicas. */
-    private static final Pattern SENDER =
-            Pattern.compile("(?i)(replica|voter|sender|from|node|signer|author|validator)(Id)?|sig|signature|mac|auth.*");
+    private static final Pattern SENDER = Pattern.compile(
+            "(?i)(replica|voter|sender|from|node|signer|author|validator)(Id)?|sig|signature|mac|auth.*");
 
     /** The number of earliest rounds that count as proposing a value. Later ones may only repeat it as an ancestor. */
     private static final int MAX_ROUNDS = 12;
@@ -80,16 +81,28 @@ final class ViolationRounds {
     }
 
     private void addRoundsBefore(long commit) {
-        Dispatch event = recording.graph().event(commit);
-        Long entry = event != null && event.content() instanceof Message trigger
-                ? recording.scope().entryOf(Envelope.open(trigger))
-                : null;
-        if (entry == null || !recording.scope().indexes().contains(entry)) {
-            messages.stream()
-                    .filter(sent -> sent.cause() < commit)
-                    .forEach(sent ->
-                            ranks.merge(MessageRound.of(sent.message()).orElseThrow(), commit - sent.cause(), Math::min));
+        if (isChained(commit)) {
+            for (Transmission sent : messages) {
+                if (sent.cause() < commit) {
+                    ranks.merge(MessageRound.of(sent.message()).orElseThrow(), commit - sent.cause(), Math::min);
+                }
+            }
         }
+    }
+
+    /** Returns whether a message about another entry caused a commit. If its trigger names none, whether no message names the index. */
+    private boolean isChained(long commit) {
+        Dispatch event = recording.graph().event(commit);
+        Long entry = event != null && event.content() instanceof Message trigger ? entryOf(trigger) : null;
+        return entry != null ? !isIndex(entry) : messages.stream().noneMatch(sent -> isIndex(entryOf(sent.message())));
+    }
+
+    private @Nullable Long entryOf(Message message) {
+        return recording.scope().entryOf(Envelope.open(message));
+    }
+
+    private boolean isIndex(@Nullable Long entry) {
+        return entry != null && recording.scope().indexes().contains(entry);
     }
 
     boolean contains(Message message) {

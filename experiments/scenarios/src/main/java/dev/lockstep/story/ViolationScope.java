@@ -1,14 +1,14 @@
 package dev.lockstep.story;
 
-import dev.lockstep.node.Message;
-import dev.lockstep.protocol.ReplicaProgress;
-import java.util.ArrayList;
 import com.google.common.collect.Iterables;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.Parts;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -41,7 +41,8 @@ final class ViolationScope {
     private final BitSet nodes = new BitSet();
     private final Set<Subject> subjects = new LinkedHashSet<>();
 
-    // A block holds many entries, so heights and log indexes are different numbers. The violating event tells which is meant.
+    // A block holds many entries, so heights and log indexes are different numbers. The violating event tells which is
+    // meant.
     private boolean excludesHeights;
     private boolean excludesLogIndexes;
 
@@ -69,7 +70,8 @@ final class ViolationScope {
     static ViolationScope of(@Nullable Violation violation, List<ObservedEvent> events) {
         ViolationScope scope = of(violation);
         ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
-        ProtocolEvent violating = violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
+        ProtocolEvent violating =
+                violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
         scope.excludesHeights = violating instanceof ReplicaProgress && !hasHeight(violating);
         scope.excludesLogIndexes = violating != null && hasHeight(violating);
         boolean namesEnough = !scope.subjects.isEmpty() || (!scope.nodes.isEmpty() && !scope.excludesLogIndexes);
@@ -91,7 +93,9 @@ final class ViolationScope {
 
     /** Returns false for an event that counts heights if the violation counts log entries, and vice versa. */
     boolean countsLike(Object event) {
-        return excludesHeights ? !hasHeight(event) : !excludesLogIndexes || !(event instanceof ReplicaProgress) || hasHeight(event);
+        return excludesHeights
+                ? !hasHeight(event)
+                : !excludesLogIndexes || !(event instanceof ReplicaProgress) || hasHeight(event);
     }
 
     /** Adds the operations of a conflict and their clients. */
@@ -125,7 +129,8 @@ final class ViolationScope {
     }
 
     /** Returns the log entry that an object is about, or null. A sequence number without a term may be a client's. */
-    @Nullable Long entryOf(Object value) {
+    @Nullable
+    Long entryOf(Object value) {
         Map<String, Long> entries = new TreeMap<>();
         Set<String> kinds = new HashSet<>();
         Parts.fields(value, (field, part) -> {

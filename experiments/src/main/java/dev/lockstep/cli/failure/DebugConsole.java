@@ -242,7 +242,9 @@ final class DebugConsole {
                                 .orElse(0);
         for (RunState.NodeState node : state.nodes()) {
             StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-" + width + "s", node.name()));
-            line.append(node.isUp() ? "up  " : "DOWN").append(' ').append((String.join(", ", node.roles()) + "  " + debugger.behaviours(node.node())).strip());
+            line.append(node.isUp() ? "up  " : "DOWN")
+                    .append(' ')
+                    .append((String.join(", ", node.roles()) + "  " + debugger.behaviours(node.node())).strip());
             node.timers()
                     .forEach((name, expires) -> line.append("  ")
                             .append(name)
@@ -295,12 +297,13 @@ final class DebugConsole {
         FieldTree fields = debugger.fields(node);
         List<FieldTree.Slot> all = fields.values().values().stream()
                 .filter(slot -> slot.path().contains(wanted))
-.sorted(Comparator.comparing(slot -> !slot.isKey()))
+                .sorted(Comparator.comparing(slot -> !slot.isKey()))
                 .toList();
         Set<FieldTree.Slot> shown = all.stream()
                 .sorted(Comparator.comparing(
                                 (FieldTree.Slot slot) -> slot.path().contains("["))
-                        .thenComparing(slot -> !slot.isKey()).thenComparingInt(FieldTree.Slot::depth))
+                        .thenComparing(slot -> !slot.isKey())
+                        .thenComparingInt(FieldTree.Slot::depth))
                 .limit(MAX_FIELDS)
                 .collect(Collectors.toSet());
         all.stream().filter(shown::contains).forEach(slot -> out.println("  " + slot.path() + " = " + slot.text()));

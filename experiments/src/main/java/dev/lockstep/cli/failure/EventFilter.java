@@ -35,7 +35,8 @@ record EventFilter(int node, List<Pattern> words) {
         if (step == null || (node >= 0 && step.dispatch().node() != node)) {
             return false;
         }
-        String text = debugger.describe(step.dispatch()) + "\n" + String.join("\n", step.told());
+        String text = debugger.describe(step.dispatch()) + "\n" + String.join("\n", step.told()) + "\n"
+                + String.join("\n", debugger.deviations(step.dispatch()));
         return words.stream().allMatch(word -> word.matcher(text).find());
     }
 }

@@ -1,0 +1,55 @@
+package dev.lockstep.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.debug.Debugger;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.TwoLiars;
+import org.junit.jupiter.api.Test;
+
+class MessageTraceTest {
+
+    private static final Scenario TWINS = TwoLiars.scenario();
+    private static final Recording RECORDING =
+            Recording.of(TWINS, 1, null, Recording.USUAL_EVENTS, ProgressListener.NONE);
+
+    @Test
+    void recordingDeviationsDoesNotChangeTheFingerprint() {
+        assertThat(RECORDING.result().fingerprint())
+                .isEqualTo(Runner.run(TWINS, 1).fingerprint());
+    }
+
+    @Test
+    void theTraceShowsConflictingProposalsAndTheVotesForThem() {
+        assertThat(RECORDING.story(Story.USUAL_SENTENCES).text())
+                .containsPattern("Byzantine node 0 sends PrePrepare.* twin\\)\n +conflicts with the one sent to")
+                .containsPattern("node 2.* sends Prepare\\[view=0, sequence=1")
+                .containsPattern("node 3.* sends Prepare\\[view=0, sequence=1")
+.doesNotContain("sequence=2");
+    }
+
+    @Test
+    void aShortTraceCountsTheMessagesThatItLeavesOut() {
+        assertThat(RECORDING.story(1).text()).containsPattern("messages that are not shown: \\d+ altered, conflicting");
+    }
+
+    @Test
+    void theFirstStepsOfTheSliceHaveBothConflictingProposals() {
+        assertThat(String.join("\n", RECORDING.dataFlow(15)))
+                .containsPattern("receives PrePrepare.*first twin, conflicting")
+                .containsPattern("receives PrePrepare.*second twin, conflicting");
+    }
+
+    @Test
+    void theDebuggerMarksANodeOnlyWhileItIsByzantine() {
+        try (Debugger debugger = Debugger.of(TWINS, 1)) {
+            debugger.toEvent(Long.MAX_VALUE);
+            assertThat(debugger.behaviours(0)).isEqualTo("Byzantine: twins (state of the first twin)");
+            assertThat(debugger.behaviours(2)).isEmpty();
+            debugger.toEvent(1);
+            assertThat(debugger.behaviours(0)).isEmpty();
+        }
+    }
+}
