@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rounds that decided the index of a violation, and the messages between replicas in them. These are the rounds

@@ -27,7 +27,8 @@ class SignedTextTest {
     void aSignatureOfAnotherNodeOrValueIsInvalid() {
         assertThat(ContentText.of(new Signed<>(VOTE, 1, signedBy(2).signature())))
                 .endsWith("signed by 1 (INVALID: the signature is by 2)");
-        assertThat(ContentText.of(new Signed<>(new Vote(4, VOTE.block()), 2, signedBy(2).signature())))
+        assertThat(ContentText.of(
+                        new Signed<>(new Vote(4, VOTE.block()), 2, signedBy(2).signature())))
                 .endsWith("(INVALID: the signature is of another value)");
     }
 
@@ -39,7 +40,8 @@ class SignedTextTest {
     }
 
     private static QuorumCertificate<Vote> certificate(int first, int second) {
-        return new QuorumCertificate<>(VOTE, List.of(signedBy(first).signature(), signedBy(second).signature()));
+        return new QuorumCertificate<>(
+                VOTE, List.of(signedBy(first).signature(), signedBy(second).signature()));
     }
 
     private static Signed<Vote> signedBy(int node) {

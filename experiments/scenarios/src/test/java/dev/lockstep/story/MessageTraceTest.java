@@ -27,7 +27,7 @@ class MessageTraceTest {
                 .containsPattern("Byzantine node 0 sends PrePrepare.* twin\\)\n +conflicts with the one sent to")
                 .containsPattern("node 2.* sends Prepare\\[view=0, sequence=1")
                 .containsPattern("node 3.* sends Prepare\\[view=0, sequence=1")
-.doesNotContain("sequence=2");
+                .doesNotContain("sequence=2");
     }
 
     @Test

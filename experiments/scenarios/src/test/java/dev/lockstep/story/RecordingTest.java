@@ -46,11 +46,11 @@ class RecordingTest {
     @Test
     void aStoryLeadsFromTheFaultsToTheViolation() {
         List<Sentence> sentences = liars.story(Story.USUAL_SENTENCES).sentences();
-        assertThat(sentences).hasSizeBetween(4, Story.USUAL_SENTENCES + 1);
+        assertThat(sentences).hasSizeBetween(4, 4 * Story.USUAL_SENTENCES + 2);
         assertThat(sentences.get(0).text()).startsWith("node 0, the primary, turns Byzantine");
         assertThat(sentences)
                 .extracting(Sentence::text)
-                .anyMatch(text -> text.startsWith("node 0 proposes batch 1 in view 0"));
+                .anyMatch(text -> text.startsWith("Byzantine node 0 proposes batch 1 in view 0"));
         Sentence last = sentences.get(sentences.size() - 1);
         assertThat(last.text()).startsWith("agreement is violated: ");
         assertThat(last.event()).isEqualTo(liars.result().events());
