@@ -125,7 +125,7 @@ final class MessageTrace {
                     .forEach(other -> shown.add(version(other)));
         }
         Collection<List<Transmission>> statements = DeviationText.grouped(
-                rounds.messages().stream().filter(sent -> !deviates(sent)).toList(),
+                rounds.messages().stream().filter(sent -> !isOutsideProtocol(sent)).toList(),
                 sent -> ViolationRounds.statement(sent.message()));
         long room = (long) STATEMENTS_PER_SENTENCE * limit;
         statements.stream().limit(room).map(this::statement).forEach(sentences::add);
@@ -133,8 +133,8 @@ final class MessageTrace {
         return sentences;
     }
 
-    /** What a Byzantine node sends to itself is not part of the protocol. */
-    private boolean deviates(Transmission sent) {
+    /** Returns whether a message has a mark, or is from a Byzantine node to itself. */
+    private boolean isOutsideProtocol(Transmission sent) {
         return (sent.to() == sent.from() && log.isByzantine(sent.from(), sent.cause()))
                 || !text.marks(log.find(sent)).isEmpty();
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import dev.lockstep.node.KeyField;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.AbstractList;
@@ -111,5 +113,16 @@ class FieldTreeTest {
         changes.clear();
         tree.update(replica);
         return changes;
+    }
+
+    @Test
+    void aKeyFieldComesFirstAndIncludesItsParts() {
+        record Replica(int retries, @KeyField List<Integer> lock) {}
+
+        Map<String, FieldTree.Slot> values =
+                FieldTree.of(new Replica(1, List.of(7)), null).values();
+
+        assertThat(values.keySet()).containsExactly("lock", "lock[0]", "retries");
+        assertThat(values.values()).extracting(FieldTree.Slot::isKey).containsExactly(true, true, false);
     }
 }
