@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,26 @@ public final class MessageRound {
             hash += Mix.mix(ContentHash.hash(field.getKey()), field.getValue());
         }
         return OptionalLong.of(hash);
+    }
+
+    /** Returns false if no message of a class has a round. A field that may hold a value of any class may hold a round. */
+    @Internal
+    public static boolean mayHaveRound(Class<?> message) {
+        return mayHaveRound(message, MAX_DEPTH);
+    }
+
+    private static boolean mayHaveRound(Class<?> type, int depth) {
+        if (type.isSealed()) {
+            return Stream.of(type.getPermittedSubclasses()).anyMatch(subtype -> mayHaveRound(subtype, depth));
+        } else if (!type.isRecord()) {
+            // the JDK's interfaces are collections, which are not searched
+            return type == Object.class
+                    || type == Record.class
+                    || (type.isInterface() && type.getClassLoader() != null);
+        }
+        return depth > 0
+                && RecordType.of(type).fields().stream()
+                        .anyMatch(field -> isRound(field) || mayHaveRound(field.type(), depth - 1));
     }
 
     /** Returns whether the round of a record is that of another, or a part of it, such as its height. */

@@ -33,7 +33,7 @@ public @interface ClusterTest {
      */
     String scenario() default "";
 
-    /** The number of replicas; by default that of the scenario, or 5. */
+    /** The number of replicas; by default that of the scenario, or 5, or the protocol's minimum if that is larger. */
     int nodes() default -1;
 
     /** The number of clients; by default that of the scenario, or 5. */
