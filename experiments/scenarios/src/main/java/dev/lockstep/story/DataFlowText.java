@@ -183,7 +183,10 @@ final class DataFlowText {
                     last != null && event.kind() == Dispatch.Kind.START ? field.textAt(last.event() - 1) : null;
             if (after != null) {
                 fields.add(KeyFields.name(field.path()) + " "
-                        + (before == null || before.equals(after) ? "" : ContentText.truncated(before, MAX_VALUE_LENGTH) + " → ") + ContentText.truncated(after, MAX_VALUE_LENGTH)
+                        + (before == null || before.equals(after)
+                                ? ""
+                                : ContentText.truncated(before, MAX_VALUE_LENGTH) + " → ")
+                        + ContentText.truncated(after, MAX_VALUE_LENGTH)
                         + (beforeCrash == null || beforeCrash.equals(after)
                                 ? ""
                                 : " (" + beforeCrash + " before the crash)"));

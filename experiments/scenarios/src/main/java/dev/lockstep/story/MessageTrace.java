@@ -125,7 +125,9 @@ final class MessageTrace {
                     .forEach(other -> shown.add(version(other)));
         }
         Collection<List<Transmission>> statements = DeviationText.grouped(
-                rounds.messages().stream().filter(sent -> !isOutsideProtocol(sent)).toList(),
+                rounds.messages().stream()
+                        .filter(sent -> !isOutsideProtocol(sent))
+                        .toList(),
                 sent -> ViolationRounds.statement(sent.message()));
         long room = (long) STATEMENTS_PER_SENTENCE * limit;
         statements.stream().limit(room).map(this::statement).forEach(sentences::add);

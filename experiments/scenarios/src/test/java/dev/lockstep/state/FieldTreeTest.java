@@ -1,13 +1,13 @@
 package dev.lockstep.state;
 
-import dev.lockstep.node.KeyField;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.node.KeyField;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
