@@ -5,7 +5,6 @@ import com.google.common.collect.Multiset;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
@@ -208,11 +207,8 @@ final class EventSelector {
         return isDecision(observed) ? Math.max(2, shared) : shared;
     }
 
-    /** Returns whether a node of the violation applies its log index, or passes it. */
     private boolean isDecision(ObservedEvent observed) {
-        return observed.payload() instanceof ReplicaProgress
-                && scope.names(observed.node())
-                && recording.indexEvents().contains(observed);
+        return recording.indexEvents().isDecision(observed);
     }
 
     private boolean isViolating(ObservedEvent observed) {

@@ -3,9 +3,12 @@ package dev.lockstep.story;
 import com.google.common.collect.Iterables;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.Parts;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ViolationScope {
 
     private static final String INDEX = "index";
+    private static final String HEIGHT = "height";
     private static final String TERM = "term";
     private static final String OPERATION = "operation";
     private static final String ITEM = "item";
@@ -36,6 +40,11 @@ final class ViolationScope {
     private final ViolationFacts facts;
     private final BitSet nodes = new BitSet();
     private final Set<Subject> subjects = new LinkedHashSet<>();
+
+    // A block holds many entries, so heights and log indexes are different numbers. The violating event tells which is
+    // meant.
+    private boolean excludesHeights;
+    private boolean excludesLogIndexes;
 
     private ViolationScope(ViolationFacts facts) {
         this.facts = facts;
@@ -54,21 +63,39 @@ final class ViolationScope {
 
     /**
      * Returns the entities that a violation names. If it names no node and no value, falls back to its node and the
-     * fields of the event that the invariant was observing.
+     * fields of the event that the invariant was observing. So does one that names only nodes, if that event has a height.
      *
      * @param events the most recent events of the failed run, oldest first
      */
     static ViolationScope of(@Nullable Violation violation, List<ObservedEvent> events) {
         ViolationScope scope = of(violation);
-        if (violation == null || violation.node() < 0 || !scope.nodes.isEmpty() || !scope.subjects.isEmpty()) {
+        ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
+        ProtocolEvent violating =
+                violation != null && last != null && last.event() == violation.event() ? last.payload() : null;
+        scope.excludesHeights = violating instanceof ReplicaProgress && !hasHeight(violating);
+        scope.excludesLogIndexes = violating != null && hasHeight(violating);
+        boolean namesEnough = !scope.subjects.isEmpty() || (!scope.nodes.isEmpty() && !scope.excludesLogIndexes);
+        if (violation == null || violation.node() < 0 || namesEnough) {
             return scope;
         }
         scope.nodes.set(violation.node());
-        ObservedEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
-        if (last != null && last.event() == violation.event()) {
-            scope.read(last.payload(), scope.subjects::add);
+        if (violating != null) {
+            scope.read(violating, scope.subjects::add);
         }
         return scope;
+    }
+
+    private static boolean hasHeight(Object value) {
+        List<String> names = new ArrayList<>();
+        Parts.fields(value, (field, part) -> names.add(field));
+        return names.contains(HEIGHT);
+    }
+
+    /** Returns false for an event that counts heights if the violation counts log entries, and vice versa. */
+    boolean countsLike(Object event) {
+        return excludesHeights
+                ? !hasHeight(event)
+                : !excludesLogIndexes || !(event instanceof ReplicaProgress) || hasHeight(event);
     }
 
     /** Adds the operations of a conflict and their clients. */
@@ -102,13 +129,14 @@ final class ViolationScope {
     }
 
     /** Returns the log entry that an object is about, or null. A sequence number without a term may be a client's. */
-    static @Nullable Long entryOf(Object value) {
+    @Nullable
+    Long entryOf(Object value) {
         Map<String, Long> entries = new TreeMap<>();
         Set<String> kinds = new HashSet<>();
         Parts.fields(value, (field, part) -> {
             if (part instanceof Long || part instanceof Integer) {
                 kinds.add(kindOf(field));
-                if (namesEntry(field, part)) {
+                if (namesEntry(field, part) && !(excludesHeights && field.equals(HEIGHT))) {
                     entries.put(field, ((Number) part).longValue());
                 }
             }
@@ -149,7 +177,16 @@ final class ViolationScope {
 
     /** Returns how many values other than nodes the event has in common with the violation. */
     int sharedWith(ProtocolEvent event) {
-        if (subjects.isEmpty()) {
+        return countShared(event);
+    }
+
+    /** Returns whether a message, or a record inside it, has a value in common with the violation. */
+    boolean isRelated(Message message) {
+        return countShared(message) > 0;
+    }
+
+    private int countShared(Object event) {
+        if (subjects.isEmpty() || !countsLike(event)) {
             return 0;
         }
         Set<Subject> shared = new LinkedHashSet<>();
@@ -158,7 +195,7 @@ final class ViolationScope {
         return shared.size();
     }
 
-    private void read(ProtocolEvent event, Consumer<Subject> reader) {
+    private void read(Object event, Consumer<Subject> reader) {
         if (event instanceof ApplicationEvent named) {
             named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
             return;
@@ -180,9 +217,9 @@ final class ViolationScope {
         int end = stemLength(field);
         String word = field.substring(wordStart(field, end), end).toLowerCase(Locale.ROOT);
         return switch (word) {
-            case "sequence", "seq", "slot", "instance", "position", "zxid" -> INDEX;
+            case "sequence", "seq", "slot", "instance", "position", "zxid", HEIGHT -> INDEX;
             case "op" -> field.endsWith("Number") ? INDEX : OPERATION;
-            case "view", "ballot", "epoch", "incarnation" -> TERM;
+            case "view", "ballot", "epoch", "incarnation", "round" -> TERM;
             case "rumor", "message" -> ITEM;
             default -> word;
         };
