@@ -59,7 +59,9 @@ final class Equivocation extends TwinBehaviour {
             /** A twin also receives from the peers on the other side. */
             RECEIVES_ACROSS(0, 0, 0.5, 1),
             /** The second twin sends variants. Each message type has its own probability. */
-            VARIES(0, 0, 0.3, 1);
+            VARIES(0, 0, 0.3, 1),
+            /** The same for a message with much content, such as a proposal. Varied votes would only stall the round. */
+            VARIES_PROPOSAL(0, 0.5, 1, 1);
 
             @SuppressWarnings("ImmutableEnumChecker") // never modified
             private final double[] probabilities;
@@ -176,7 +178,8 @@ final class Equivocation extends TwinBehaviour {
             if (variants == null) {
                 return List.of(original);
             }
-            boolean varies = twin == SECOND && happens(Choice.VARIES, ContentHash.hash(original.kindName()), partition);
+            Choice choice = variants.isComposite(original) ? Choice.VARIES_PROPOSAL : Choice.VARIES;
+            boolean varies = twin == SECOND && happens(choice, ContentHash.hash(original.kindName()), partition);
             List<Message> versions = varies ? variants.of(original, bits(partition.phase())) : List.of(original);
             variants.sent(original);
             return versions;

@@ -25,9 +25,16 @@ public final class MessageSchema {
     public static final MessageSchema EMPTY = new MessageSchema(List.of());
 
     private final List<Declaration> declarations;
+    /** Whether a node may change a value of another node, so that its signature no longer matches. */
+    private final boolean allowsInvalid;
 
     private MessageSchema(List<Declaration> declarations) {
+        this(declarations, true);
+    }
+
+    private MessageSchema(List<Declaration> declarations, boolean allowsInvalid) {
         this.declarations = declarations;
+        this.allowsInvalid = allowsInvalid;
     }
 
     /**
@@ -168,6 +175,10 @@ public final class MessageSchema {
                 : otherwise;
     }
 
+    MessageSchema withoutInvalidSignatures() {
+        return new MessageSchema(declarations, false);
+    }
+
     boolean isForeign(Object value, int self) {
         return signerOf(value, self) != self;
     }
@@ -176,7 +187,7 @@ public final class MessageSchema {
     boolean isEditable(Object value, int self) {
         Declaration declaration = of(value);
         if (declaration instanceof Signed signed) {
-            return signed.sign() != null || !isForeign(value, self);
+            return (allowsInvalid && signed.sign() != null) || !isForeign(value, self);
         }
         return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
     }
@@ -198,7 +209,7 @@ public final class MessageSchema {
         } else if (declaration instanceof Signed signed) {
             UnaryOperator<Object> sign = signed.sign();
             if (isForeign(built, self)) {
-                return sign == null ? original : built;
+                return sign == null || !allowsInvalid ? original : built;
             }
             return sign == null ? built : sign.apply(built);
         }

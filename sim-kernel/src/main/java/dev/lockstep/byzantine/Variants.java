@@ -3,6 +3,7 @@ package dev.lockstep.byzantine;
 import dev.lockstep.byzantine.MessageSchema.Signed;
 import dev.lockstep.byzantine.Mutator.Mutant;
 import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
@@ -26,6 +27,9 @@ final class Variants {
     private static final int IMPERSONATION_ONE_IN = 6;
 
     private final MessageSchema schema;
+    /** Most mutations leave the signed values of other nodes intact, because a receiver ignores an invalid message. */
+    private final MessageSchema validOnly;
+
     private final int self;
     private final int replicas;
     private final MutationCorpus corpus;
@@ -33,6 +37,7 @@ final class Variants {
     Variants(MessageSchema schema, int self, int replicas) {
         this.replicas = replicas;
         this.schema = schema;
+        this.validOnly = schema.withoutInvalidSignatures();
         this.self = self;
         this.corpus = new MutationCorpus(schema, true, true);
     }
@@ -69,6 +74,12 @@ final class Variants {
             variants.add(original);
         }
         return variants;
+    }
+
+    /** Returns whether a message has records or lists within it, unlike a vote. */
+    boolean isComposite(Message message) {
+        return editableParts(Envelope.open(message)).stream()
+                .anyMatch(part -> part != null && !editableParts(part).isEmpty());
     }
 
     /** Returns copies that name each other replica as the signer, with a signature that does not match. */
@@ -145,7 +156,7 @@ final class Variants {
     }
 
     private @Nullable Message mutated(Message original, long bits) {
-        Mutant mutant = new Mutator(schema, corpus, self, bits, true).mutate(original);
+        Mutant mutant = new Mutator((bits & 3) == 0 ? schema : validOnly, corpus, self, bits, true).mutate(original);
         return mutant != null && MessageRound.of(mutant.message()).equals(MessageRound.of(original))
                 ? mutant.message()
                 : null;

@@ -86,15 +86,19 @@ public final class EquivocationStrategy implements Strategy {
         for (NodeTarget replica : replicas.subList(0, faulty)) {
             faults.add(new NodeFault.Byzantine(replica, Duration.ZERO, null, Behaviours.EQUIVOCATION, 1, List.of()));
         }
-        if (draw.happens("round partitions", 0.85)) {
+        if (draw.happens("round partitions", 0.9)) {
             faults.add(new LinkFault.RoundPartitions(Duration.ZERO, times.healAt(), correct));
         }
-        int restarts = draw.happens("restarts", 0.3) ? RESTARTS : 0;
+        // one replica that forgets its lock is outvoted by the others that hold it
+        boolean restartsAll = draw.happens("restart all", 0.5);
+        int restarts = draw.happens("restarts", 0.4) ? RESTARTS / (restartsAll ? 2 : 1) : 0;
         for (int i = 0; i < restarts; i++) {
             Duration at =
                     times.healAt().multipliedBy(i + 1L).dividedBy(restarts + 1L).truncatedTo(ChronoUnit.MILLIS);
             Duration down = times.capped(at, times.brief(draw, "down " + i));
-            faults.add(FaultCatalog.crash(draw.oneOf("restarted " + i, correct), at, down, DiskFate.KEEP));
+            for (NodeTarget replica : restartsAll ? correct : List.of(draw.oneOf("restarted " + i, correct))) {
+                faults.add(FaultCatalog.crash(replica, at, down, DiskFate.KEEP));
+            }
         }
         faults.add(new Fault.Heal(times.healAt()));
         return new FaultPlan(faults);
