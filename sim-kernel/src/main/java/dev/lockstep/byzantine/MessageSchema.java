@@ -1,9 +1,12 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +25,16 @@ public final class MessageSchema {
     public static final MessageSchema EMPTY = new MessageSchema(List.of());
 
     private final List<Declaration> declarations;
+    /** Whether a node may change a value of another node, so that its signature no longer matches. */
+    private final boolean allowsInvalid;
 
     private MessageSchema(List<Declaration> declarations) {
+        this(declarations, true);
+    }
+
+    private MessageSchema(List<Declaration> declarations, boolean allowsInvalid) {
         this.declarations = declarations;
+        this.allowsInvalid = allowsInvalid;
     }
 
     /**
@@ -96,10 +106,10 @@ public final class MessageSchema {
         return with(new Fixed(type, value -> signer.applyAsInt(type.cast(value))));
     }
 
-    /** Declares records that are only copied whole, like undeclared ones, although a later declaration covers them. */
+    /** Declares the type that holds the content hash of a message. Mutation replaces it whole, and any node can compute one. */
     @Internal
-    public MessageSchema opaque(Class<?> type) {
-        return with(new Opaque(type));
+    public <T extends Message> MessageSchema digest(Class<T> type, LongFunction<T> ofHash) {
+        return with(new Digests(type, ofHash::apply));
     }
 
     /** Declares all remaining records {@linkplain #unsigned unsigned}. */
@@ -113,10 +123,22 @@ public final class MessageSchema {
     Declaration of(Object value) {
         for (Declaration declaration : declarations) {
             if (declaration.type().isInstance(value)) {
-                return declaration instanceof Opaque ? null : declaration;
+                return declaration instanceof Digests ? null : declaration;
             }
         }
         return null;
+    }
+
+    /** Returns whether values of a class have parts that no behaviour can change, although no declaration asks for that. */
+    @Internal
+    public boolean overlooks(Class<?> type) {
+        Declaration first = declarations.stream()
+                .filter(declaration -> declaration.type().isAssignableFrom(type))
+                .findFirst()
+                .orElse(null);
+        return type.isRecord()
+                ? first == null && !RecordType.of(type).fields().isEmpty()
+                : !type.isEnum() && (first == null || first instanceof Unsigned || first instanceof Signed);
     }
 
     /** Returns the record that holds the parts of a value, or null if it has none. */
@@ -126,6 +148,20 @@ public final class MessageSchema {
             return converted.toParts().apply(value);
         }
         return value instanceof Record parts ? parts : null;
+    }
+
+    /** Returns a number or digest with its content hash replaced as mapped; any other value unchanged. */
+    Object rehash(Object value, Map<Long, Long> hashes) {
+        if (value instanceof Long hash) {
+            return hashes.getOrDefault(hash, hash);
+        }
+        for (Declaration declaration : declarations) {
+            if (declaration instanceof Digests digests && digests.type.isInstance(value)) {
+                Long replacement = hashes.get(((Message) value).contentHash());
+                return replacement == null ? value : digests.ofHash.apply(replacement);
+            }
+        }
+        return value;
     }
 
     /** Returns the node that has signed a value, or {@code otherwise} if it is not declared to be signed. */
@@ -139,6 +175,10 @@ public final class MessageSchema {
                 : otherwise;
     }
 
+    MessageSchema withoutInvalidSignatures() {
+        return new MessageSchema(declarations, false);
+    }
+
     boolean isForeign(Object value, int self) {
         return signerOf(value, self) != self;
     }
@@ -147,7 +187,7 @@ public final class MessageSchema {
     boolean isEditable(Object value, int self) {
         Declaration declaration = of(value);
         if (declaration instanceof Signed signed) {
-            return signed.sign() != null || !isForeign(value, self);
+            return (allowsInvalid && signed.sign() != null) || !isForeign(value, self);
         }
         return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
     }
@@ -169,7 +209,7 @@ public final class MessageSchema {
         } else if (declaration instanceof Signed signed) {
             UnaryOperator<Object> sign = signed.sign();
             if (isForeign(built, self)) {
-                return sign == null ? original : built;
+                return sign == null || !allowsInvalid ? original : built;
             }
             return sign == null ? built : sign.apply(built);
         }
@@ -214,5 +254,5 @@ public final class MessageSchema {
     /** A type whose values never change. {@code signer} is null unless they are signatures. */
     record Fixed(Class<?> type, @Nullable ToIntFunction<Object> signer) implements Declaration {}
 
-    private record Opaque(Class<?> type) implements Declaration {}
+    private record Digests(Class<?> type, LongFunction<Message> ofHash) implements Declaration {}
 }

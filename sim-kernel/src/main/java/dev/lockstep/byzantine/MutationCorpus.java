@@ -1,6 +1,7 @@
 package dev.lockstep.byzantine;
 
 import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.byzantine.RecordType.Generic;
 import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Draws;
@@ -29,14 +30,17 @@ final class MutationCorpus {
     /** The maximum number of elements examined per container; longer containers are sampled. */
     private static final int MAX_ELEMENTS = 8;
 
+    private static final int LATEST = 4;
     private static final int FILTER_BITS = 1 << 16;
 
     private final MessageSchema schema;
     private final boolean usesTypeArguments;
+    private final boolean prefersLatest;
     private final Map<Object, Pool> pools = new HashMap<>();
     /** Whole messages that this node sent, or received from a replica. */
     private final Map<Object, Pool> messages = new HashMap<>();
 
+    private final List<Generic> generics = new ArrayList<>();
     private final List<Object> typesFromReplicas = new ArrayList<>();
     private final Set<Object> typesFromClients = new HashSet<>();
     /** A Bloom filter of the lists of messages that arrived inside other messages. */
@@ -51,8 +55,10 @@ final class MutationCorpus {
      * Creates an empty corpus.
      *
      * @param usesTypeArguments whether a {@code Signed<Vote>} and a {@code Signed<Proposal>} count as different types
+     * @param prefersLatest whether half of the samples are among the last few values, which belong to the current height
      */
-    MutationCorpus(MessageSchema schema, boolean usesTypeArguments) {
+    MutationCorpus(MessageSchema schema, boolean usesTypeArguments, boolean prefersLatest) {
+        this.prefersLatest = prefersLatest;
         this.schema = schema;
         this.usesTypeArguments = usesTypeArguments;
     }
@@ -78,16 +84,22 @@ final class MutationCorpus {
     /** Returns a value of a field's declared type that was seen in a similar field, or null. */
     @Nullable
     Object sample(Field field, long bits) {
-        return sample(
-                pools,
-                key(field.name(), usesTypeArguments && field.generic() != null ? field.generic() : field.type()),
-                bits);
+        Generic declared = usesTypeArguments ? field.generic() : null;
+        if (declared == null) {
+            return sample(pools, key(field.name(), field.type()), bits);
+        }
+        List<Generic> types = generics.stream().filter(declared::includes).toList();
+        return types.isEmpty()
+                ? null
+                : sample(pools, types.get((int) Draws.below(Mix.mix64(bits), types.size())), bits);
     }
 
-    /** Returns a value of the same type as the given one that was seen in a similar field, or null. */
+    /** Returns a value that can replace the given one and was seen in a similar field, or null. */
     @Nullable
     Object sampleLike(Field field, Object value, long bits) {
-        return sample(pools, key(field.name(), typeOf(value)), bits);
+        return usesTypeArguments && field.generic() != null
+                ? sample(field, bits)
+                : sample(pools, key(field.name(), typeOf(value)), bits);
     }
 
     /** Returns a whole message of the same type, or null. */
@@ -96,9 +108,9 @@ final class MutationCorpus {
         return (Message) sample(messages, typeOf(message), bits);
     }
 
-    private static @Nullable Object sample(Map<Object, Pool> pools, Object key, long bits) {
+    private @Nullable Object sample(Map<Object, Pool> pools, Object key, long bits) {
         Pool pool = pools.get(key);
-        return pool == null ? null : pool.sample(bits);
+        return pool == null ? null : prefersLatest && (bits & 4) == 0 ? pool.sampleLatest(bits) : pool.sample(bits);
     }
 
     /** Returns a whole message of a class that only replicas send to replicas, or null. */
@@ -148,7 +160,11 @@ final class MutationCorpus {
             indexElements(name, elements, isReceived);
             return;
         }
-        pools.computeIfAbsent(key(name, typeOf(value)), unseen -> new Pool()).add(value);
+        Object key = key(name, typeOf(value));
+        pools.computeIfAbsent(key, unseen -> new Pool()).add(value);
+        if (key instanceof Generic generic && !generics.contains(generic)) {
+            generics.add(generic);
+        }
         Record parts = value instanceof Number ? null : schema.partsOf(value);
         if (parts != null) {
             RecordType type = RecordType.of(parts);
@@ -232,6 +248,10 @@ final class MutationCorpus {
 
         Object sample(long bits) {
             return ((bits & 1) == 0 ? recent : reservoir).get((int) Draws.below(bits, recent.size()));
+        }
+
+        Object sampleLatest(long bits) {
+            return recent.get((int) ((count - 1 - Draws.below(bits, Math.min(LATEST, count))) % POOL_HALF));
         }
 
         boolean contains(Object value) {

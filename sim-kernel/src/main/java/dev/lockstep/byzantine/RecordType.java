@@ -72,7 +72,12 @@ final class RecordType {
     }
 
     /** A generic record class with its type argument. */
-    record Generic(Type raw, Class<?> argument) {}
+    record Generic(Type raw, Class<?> argument) {
+
+        boolean includes(Generic other) {
+            return raw.equals(other.raw) && argument.isAssignableFrom(other.argument);
+        }
+    }
 
     static RecordType of(Record value) {
         return TYPES.get(value.getClass());

@@ -69,7 +69,9 @@ public final class StructuralMutation implements ByzantineBehaviour {
         return new Mutating(schema(context, cluster), cluster.replicas(), RuntimeFeature.SIGNATURE_RULE.isIn(context));
     }
 
-    MessageSchema schema(NodeContext context, Cluster cluster) {
+    /** Returns the schema of a node. */
+    @Internal
+    public MessageSchema schema(NodeContext context, Cluster cluster) {
         return schemas.apply(context, cluster);
     }
 
@@ -115,7 +117,7 @@ public final class StructuralMutation implements ByzantineBehaviour {
         Mutating(MessageSchema schema, int replicas, boolean usesTypeArguments) {
             this.schema = schema;
             this.replicas = replicas;
-            corpus = new MutationCorpus(schema, usesTypeArguments);
+            corpus = new MutationCorpus(schema, usesTypeArguments, false);
         }
 
         @Override

@@ -211,6 +211,16 @@ final class Broken {
         }
     }
 
+    /** Holds, but excludes Byzantine faults. */
+    @Domain(LockstepDomain.class)
+    static class OnlyCrashes {
+
+        @Property(tries = 1, seed = "1")
+        void holds(@ForAll @Simulated(protocol = "pbft", kinds = FaultKind.CRASH, duration = "4s") Scenario scenario) {
+            Simulations.check(scenario, 1);
+        }
+    }
+
     /** Holds. */
     @Domain(LockstepDomain.class)
     static class Holds {

@@ -29,6 +29,9 @@ class ScenarioSpaceTest {
             kinds = {FaultKind.CRASH, FaultKind.OTHER})
     private static final class Limited {}
 
+    @Simulated(protocol = "pbft", kinds = FaultKind.CRASH)
+    private static final class Tolerant {}
+
     @Simulated(protocol = "raft", liveness = true, kinds = FaultKind.CRASH)
     private static final class Live {}
 
@@ -48,6 +51,13 @@ class ScenarioSpaceTest {
         assertThat(sample(LiveWithLeakCheck.class, 5))
                 .allMatch(scenario -> scenario.checks().checksLeaks())
                 .allMatch(scenario -> scenario.duration().toMinutes() >= 5);
+    }
+
+    @Test
+    void theDefaultSizesOfAByzantineFaultTolerantProtocolTolerateAFault() {
+        assertThat(ScenarioSpace.of(Tolerant.class.getAnnotation(Simulated.class))
+                        .sizes())
+                .containsExactly(4, 4, 4, 4, 4, 5, 5, 5, 6, 7);
     }
 
     @Test

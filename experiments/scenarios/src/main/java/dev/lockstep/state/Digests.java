@@ -9,9 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ public final class Digests {
     /** A smaller number in a field named like a digest is a count or a placeholder. */
     private static final long MIN_MAGNITUDE = 1L << 32;
 
+    private static final Pattern BLOCK = Pattern.compile(".*(block|parent)(id)?");
+
     private static final int MAX_COMMANDS = 2;
 
     /** A type is not read further if this many of its first messages have no digest. */
@@ -32,6 +36,9 @@ public final class Digests {
     private final Supplier<? extends Iterable<?>> newMessages;
     private final Map<Long, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Operation>> contents = new HashMap<>();
+
+    /** For each digest, an object that has it as a field. One without other fields supplies its text. */
+    private final Map<Long, Object> holdersByDigest = new HashMap<>();
 
     /** The number of messages read of each type, or -1 once one had a digest. */
     private final Map<Class<?>, Integer> missesByType = new HashMap<>();
@@ -57,7 +64,9 @@ public final class Digests {
             return false;
         }
         String name = field.toLowerCase(Locale.ROOT);
-        return name.contains("digest") || name.contains("hash");
+        return name.contains("digest")
+                || name.contains("hash")
+                || BLOCK.matcher(name).matches();
     }
 
     /** Returns the commands that a digest stands for; none if they are unknown. */
@@ -66,8 +75,25 @@ public final class Digests {
         return contents.getOrDefault(digest, List.of());
     }
 
+    /** Returns whether a number is a digest: its field is named like one, or a message has it in such a field. */
+    boolean isKnown(String field, long number) {
+        return isDigest(field, number) || holdersByDigest.containsKey(number);
+    }
+
+    /** Returns the name of the digest of a value, if a message contains that digest. */
+    Optional<String> nameOf(Message value) {
+        newMessages.get().forEach(this::learn);
+        Object holder = holdersByDigest.isEmpty() ? null : holdersByDigest.get(value.contentHash());
+        return Optional.ofNullable(holder)
+                .map(known -> ContentText.hasVisibleParts(known) ? shortName(value.contentHash()) : known.toString());
+    }
+
+    private String shortName(long digest) {
+        return "D" + numbers.computeIfAbsent(digest, first -> numbers.size() + 1);
+    }
+
     String name(long digest) {
-        String name = "D" + numbers.computeIfAbsent(digest, first -> numbers.size() + 1);
+        String name = shortName(digest);
         List<Operation> commands = commands(digest);
         String more = commands.size() > MAX_COMMANDS ? " and " + (commands.size() - MAX_COMMANDS) + " more)" : ")";
         return commands.isEmpty()
@@ -87,6 +113,9 @@ public final class Digests {
         Parts.visit(message, (unused, part) -> {
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
+                    if (isDigest(field, value) && (part instanceof Record || part instanceof Message)) {
+                        holdersByDigest.putIfAbsent((Long) value, part);
+                    }
                     if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
                             && isDigest(field, value)) {
                         holders.add(Map.entry((Long) value, part));

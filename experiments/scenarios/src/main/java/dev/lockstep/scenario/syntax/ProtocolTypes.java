@@ -3,6 +3,7 @@ package dev.lockstep.scenario.syntax;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
@@ -12,6 +13,7 @@ import dev.lockstep.protocol.QuorumRpc;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.scenario.Protocols;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +47,10 @@ public final class ProtocolTypes {
     private static final List<String> WRAPPERS = List.of(
             ProtocolCode.name(QuorumRpc.Request.class),
             ProtocolCode.name(QuorumRpc.Reply.class),
-            "dev/lockstep/byzantine/ToSecond");
+            ProtocolCode.name(Envelope.class));
+
+    /** The packages whose messages are accepted but not suggested, because they are usually parts of other messages. */
+    private static final List<String> PARTS = List.of("dev/lockstep/bft/", "dev/lockstep/byzantine/");
 
     /** The name prefixes of JDK classes whose instances a node may store without mentioning the class. */
     private static final List<String> JDK_VALUES = List.of(
@@ -56,7 +62,12 @@ public final class ProtocolTypes {
             "java/util/ImmutableCollections$",
             "java/util/Collections$");
 
+    /** The messages that Lockstep provides to any protocol. */
+    private static final Pattern SHARED_MESSAGE =
+            Pattern.compile("dev/lockstep/(bft|byzantine|fault|hosting|node|protocol|replication|threads)/.*");
+
     private final boolean isComplete;
+    private final List<ClassFile> ownMessages;
 
     /** Whether an application may emit events, whose names are arbitrary. */
     private final boolean hasApplication;
@@ -80,7 +91,16 @@ public final class ProtocolTypes {
         hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
                 || code.classes().stream().anyMatch(file -> APPLICATION_CLASSES.contains(file.name()));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
-        messages.removeIf(message -> WRAPPERS.contains(message.name()));
+        List<ClassFile> envelopes = code.subtypes(Envelope.class);
+        messages.removeIf(message -> WRAPPERS.contains(message.name()) || envelopes.contains(message));
+        // a node sends its tasks only to itself
+        if (messages.removeIf(message -> message.name().equals("dev/lockstep/hosting/HostedTask"))) {
+            computed.add(TriggerPoint.RECEIVE);
+        }
+        ownMessages = messages.stream()
+                .filter(file -> !file.isAbstract()
+                        && !SHARED_MESSAGE.matcher(file.name()).matches())
+                .toList();
         if (messages.removeIf(message -> message.methods().contains("kindName"))) {
             computed.addAll(List.of(TriggerPoint.SEND, TriggerPoint.RECEIVE));
         }
@@ -88,8 +108,11 @@ public final class ProtocolTypes {
         if (timers.stream().anyMatch(timer -> timer.methods().contains("name"))) {
             computed.add(TriggerPoint.TIMEOUT);
         }
-        declare(TriggerPoint.SEND, simpleNames(messages));
-        declare(TriggerPoint.RECEIVE, simpleNames(messages));
+        List<ClassFile> suggested = messages.stream()
+                .filter(file -> PARTS.stream().noneMatch(file.name()::startsWith))
+                .toList();
+        declare(TriggerPoint.SEND, simpleNames(suggested));
+        declare(TriggerPoint.RECEIVE, simpleNames(suggested));
         List<ClassFile> events = code.subtypes(ProtocolEvent.class);
         declare(TriggerPoint.EMIT, simpleNames(events));
         Stream.concat(messages.stream(), events.stream())
@@ -141,14 +164,32 @@ public final class ProtocolTypes {
      * yet.
      */
     private boolean isUnused(String name, Class<?> family) {
-        return namePrefixes.stream().anyMatch(prefix -> {
-            try {
-                Class<?> type = Class.forName(prefix + name, false, loader);
-                return family.isAssignableFrom(type) && !type.isInterface();
-            } catch (ClassNotFoundException | LinkageError absent) {
-                return false;
-            }
-        });
+        return namePrefixes.stream()
+                .flatMap(prefix -> load(prefix + name).stream())
+                .anyMatch(type ->
+                        family.isAssignableFrom(type) && !type.isInterface() && !Envelope.class.isAssignableFrom(type));
+    }
+
+    /**
+     * Returns the message classes that the protocol defines itself.
+     *
+     * @param names selects the classes that may have one of these type names; empty for all
+     */
+    public List<Class<?>> ownMessages(Collection<String> names) {
+        return ownMessages.stream()
+                .filter(file -> names.isEmpty()
+                        || names.contains(ClassFile.simpleName(file.name()))
+                        || file.methods().contains("kindName"))
+                .flatMap(file -> load(file.name().replace('/', '.')).stream())
+                .toList();
+    }
+
+    private Optional<Class<?>> load(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a fault may name this type. */

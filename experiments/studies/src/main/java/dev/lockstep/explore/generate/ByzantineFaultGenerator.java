@@ -1,5 +1,6 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
@@ -10,21 +11,19 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * Generates Byzantine faults. In most runs that have them, as many replicas as the protocol tolerates are Byzantine from start to end,
- * with structural mutation or a mixture of the protocol's behaviours. In the others, single behaviours are active in a few windows.
+ * with structural mutation, equivocation or a mixture of the protocol's behaviours. In the others, single behaviours are active in a few windows.
  */
 final class ByzantineFaultGenerator {
 
     private static final double HALF = 0.5;
     private static final String ALL_BEHAVIOURS = "medley";
-    /**
-     * The fraction of Byzantine runs that use structural mutation. Half of the rest, 30 % of all, mix the protocol's
-     * behaviours from start to end.
-     */
+    /** The fraction of Byzantine runs that use structural mutation. Half of the rest have another behaviour throughout. */
     private static final double STRUCTURAL = 0.4;
     // in units of the shortest timeout
     private static final int LONGEST_OUTAGE = 5;
@@ -49,9 +48,7 @@ final class ByzantineFaultGenerator {
         if (!isPermanent()) {
             return faults;
         }
-        List<Integer> replicas = new ArrayList<>(
-                IntStream.range(0, deployment.cluster().replicas()).boxed().toList());
-        replicas.sort((one, other) -> Long.compare(draw.bits("liar " + one), draw.bits("liar " + other)));
+
         List<NodeTarget> victims = draw.happens("everybody", HALF)
                 ? List.of()
                 : IntStream.range(0, deployment.cluster().size())
@@ -60,14 +57,36 @@ final class ByzantineFaultGenerator {
                         .toList();
         // structural mutation selects its messages itself
         double fraction = isStructural() ? 1 : draw.oneOf("share", FRACTIONS);
-        String behaviour = isStructural() ? StructuralMutation.NAME : ALL_BEHAVIOURS;
-        for (int replica : replicas.subList(0, deployment.survivedByzantine())) {
-            faults.add(new NodeFault.Byzantine(NodeTarget.node(replica), from, null, behaviour, fraction, victims));
+        String behaviour =
+                isStructural() ? StructuralMutation.NAME : mixesOwn() ? ALL_BEHAVIOURS : Behaviours.EQUIVOCATION;
+        for (NodeTarget replica : replicas().subList(0, deployment.survivedByzantine())) {
+            faults.add(new NodeFault.Byzantine(replica, from, null, behaviour, fraction, victims));
         }
         if (isStructural()) {
             faults.addAll(outages(from));
         }
         return faults;
+    }
+
+    /** Returns the replicas in the order in which they become Byzantine. */
+    List<NodeTarget> replicas() {
+        return IntStream.range(0, deployment.cluster().replicas())
+                .boxed()
+                .sorted(Comparator.comparingLong(replica -> draw.bits("liar " + replica)))
+                .map(NodeTarget::node)
+                .toList();
+    }
+
+    /** Each of the protocol's own behaviours is as likely as the generic equivocation. */
+    private boolean mixesOwn() {
+        return draw.below("own behaviour", ownBehaviours(deployment) + 1) > 0;
+    }
+
+    /** Returns the number of hand-written behaviours for replicas. */
+    static long ownBehaviours(Deployment<?> deployment) {
+        return deployment.behaviours().stream()
+                .filter(behaviour -> !behaviour.isForClients() && !(behaviour instanceof StructuralMutation))
+                .count();
     }
 
     /** Returns the intensity of intermittent Byzantine faults, which the run generates from its seed. */

@@ -49,6 +49,10 @@ public final class FaultCatalog {
     private final Deployment<?> deployment;
     private final Cluster cluster;
     private final AllowedFaults allowed;
+
+    /** Those of the whole run: with groups, only the generic ones. */
+    private final Behaviours behaviours;
+
     private final double toleratedDrift;
     private final boolean hasDatagrams;
     private final boolean usesSockets;
@@ -106,6 +110,7 @@ public final class FaultCatalog {
         this.deployment = FocusGroup.alone(scenario);
         this.cluster = deployment.cluster();
         this.allowed = new AllowedFaults(scenario);
+        this.behaviours = new Behaviours(scenario.deployment().behaviours());
         this.toleratedDrift = ClockDrift.tolerated(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
         this.usesSockets = usesSockets;
@@ -451,21 +456,20 @@ public final class FaultCatalog {
         if (deployment.survivedByzantine() == 0) {
             return List.of();
         }
-        Behaviours behaviours = new Behaviours(deployment.behaviours());
         List<FaultVariant> variants = new ArrayList<>();
-        for (ByzantineBehaviour behaviour :
-                concat(behaviours.generated(), List.of(behaviours.named(StructuralMutation.NAME)))) {
+        for (ByzantineBehaviour behaviour : behaviours.all()) {
             boolean isStructural = behaviour.name().equals(StructuralMutation.NAME);
+            boolean isGeneral = isStructural || behaviour.name().equals(Behaviours.EQUIVOCATION);
             Function<Slot, Fault> generator = slot -> new NodeFault.Byzantine(
                     slot.node(),
                     slot.at(),
                     slot.lasts(),
                     behaviour.name(),
-                    isStructural || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
+                    isGeneral || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
                     slot.peers());
             if (!behaviour.isForClients()) {
-                // structural mutation stands for all the attacks that the protocol does not list
-                int weight = isStructural ? behaviours.generated().size() : RARE;
+                // these two stand for all the attacks that the protocol does not list
+                int weight = isStructural ? behaviours.generated().size() : isGeneral ? COMMON : RARE;
                 variants.add(
                         row.one(behaviour.name(), weight, links(), generator).using(Budget.FAULTY_REPLICA));
             } else if (cluster.clients() > 1) {
