@@ -19,6 +19,12 @@ public final class Envelope implements Callable<Integer> {
     @Option(names = "--only", description = "A regular expression that selects cells, such as pbft/4/lan/50/crash.")
     private Pattern only = Pattern.compile("");
 
+    @Option(
+            names = "--systems",
+            split = ",",
+            description = "Also allows tendermint, a project of init --template bft on the class path.")
+    private List<String> systems = new ArrayList<>(Setup.SYSTEMS);
+
     @Option(names = "--sizes", split = ",", description = "The numbers of replicas.")
     private int[] sizes = {4, 16, 100};
 
@@ -47,7 +53,7 @@ public final class Envelope implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Boolean> passed = new ArrayList<>();
-        for (String system : Setup.SYSTEMS) {
+        for (String system : systems) {
             for (int nodes : sizes) {
                 int factor = slowdown > 0 ? slowdown : Setup.defaultSlowdown(system, nodes);
                 passed.addAll(run(new Setup(system, nodes, false, factor, settings)));

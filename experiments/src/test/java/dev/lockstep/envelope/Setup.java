@@ -47,7 +47,7 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
     /** Returns a slowdown with which a cell takes at most about a minute to simulate. */
     static int defaultSlowdown(String system, int nodes) {
         return switch (system) {
-            case "pbft" -> 1;
+            case "pbft", "tendermint" -> 1;
             case "raft" -> nodes <= 16 ? 1 : 10;
             case "etcd-3.4", "etcd-3.5", "etcd-3.6" -> 10;
             case "broadcast" -> 100;
@@ -56,7 +56,7 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
     }
 
     boolean hasLeader() {
-        return system.matches("raft|pbft|etcd.*");
+        return system.matches("raft|pbft|tendermint|etcd.*");
     }
 
     /** Returns whether clients avoid a replica that does not respond. */
@@ -77,6 +77,7 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
             case "raft" -> 2 + 1; // election, retry
             case "pbft" -> 2 + 2; // retry, view change
             case "etcd-3.4", "etcd-3.5", "etcd-3.6" -> 2 + 7; // election, request
+            case "tendermint" -> 0.5 + 0.5 + 1; // round, gossip, retry
             case "anti-entropy" -> 5; // response
             case "memberlist-wan" -> 5 + 5; // gossip period, retry
             default -> 1 + 1; // gossip period, retry or response

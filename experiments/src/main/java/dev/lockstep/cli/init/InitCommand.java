@@ -40,6 +40,7 @@ public final class InitCommand extends Subcommand {
             paramLabel = "KIND",
             description =
                     "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register),"
+                            + " bft (Tendermint, to start a Byzantine fault-tolerant protocol from),"
                             + " server (a small server with sockets and files, and its client)"
                             + " or application (workers that use a lock in ZooKeeper). Default: protocol.")
     private ProjectKind kind = ProjectKind.PROTOCOL;
@@ -61,8 +62,7 @@ public final class InitCommand extends Subcommand {
         NewDirectory.write(directory, files);
 
         PrintStream out = session.out();
-        out.println(
-                "Created the " + kind.toString().replace('-', ' ') + " " + project.name() + " in " + absolute + ":");
+        out.println("Created the " + kind.noun() + " " + project.name() + " in " + absolute + ":");
         files.keySet().forEach(file -> out.println("  " + file));
         if (bundled.isPresent()) {
             out.println();

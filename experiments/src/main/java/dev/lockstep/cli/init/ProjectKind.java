@@ -30,6 +30,28 @@ enum ProjectKind {
                     "src/test/java/@PACKAGE_PATH@/ReplicaTest.java",
                     "src/test/java/@PACKAGE_PATH@/LinearizabilityTest.java",
                     "src/test/resources/junit-platform.properties")),
+    BFT(
+            "bft",
+            ImmutableList.of(
+                    "README.md",
+                    "scenario.yaml",
+                    "sweep.yaml",
+                    ".gitignore",
+                    "src/main/java/@PACKAGE_PATH@/Replica.java",
+                    "src/main/java/@PACKAGE_PATH@/Messages.java",
+                    "src/main/java/@PACKAGE_PATH@/Inbox.java",
+                    "src/main/java/@PACKAGE_PATH@/Round.java",
+                    "src/main/java/@PACKAGE_PATH@/Chain.java",
+                    "src/main/java/@PACKAGE_PATH@/Tendermint.java",
+                    "src/main/java/@PACKAGE_PATH@/SplitProposal.java",
+                    "src/main/java/@PACKAGE_PATH@/NormalCase.java",
+                    "src/main/java/@PACKAGE_PATH@/LatencyExperiment.java",
+                    "src/main/resources/META-INF/services/dev.lockstep.protocol.Protocol",
+                    "src/test/java/@PACKAGE_PATH@/TendermintTest.java",
+                    "src/test/java/@PACKAGE_PATH@/ReplicaTest.java",
+                    "src/test/java/@PACKAGE_PATH@/ByzantineTest.java",
+                    "src/test/java/@PACKAGE_PATH@/NormalCaseTest.java",
+                    "src/test/resources/junit-platform.properties")),
     SERVER(
             "server",
             ImmutableList.of(
@@ -60,6 +82,11 @@ enum ProjectKind {
     ProjectKind(String word, ImmutableList<String> files) {
         this.word = word;
         this.files = files;
+    }
+
+    /** Returns what messages call such a project. */
+    String noun() {
+        return this == BFT ? "BFT protocol" : word.replace('-', ' ');
     }
 
     @Override

@@ -59,6 +59,19 @@ class InitCommandTest {
     }
 
     @Test
+    void aBftProjectHasAShortReplicaAndNothingOfTheOtherProtocols() throws IOException {
+        assertThat(execute(0, "init", "--template", "bft", directory + "/chain"))
+                .contains("Created the BFT protocol chain");
+        execute(0, "init", "--template", "bft", "--gradle", directory + "/gradle");
+        assertThat(Files.readAllLines(directory.resolve("chain/src/main/java/org/example/chain/Replica.java")))
+                .hasSizeLessThan(360);
+        assertThat(directory.resolve("gradle/build.gradle")).content().contains("net.jqwik", "LatencyExperiment");
+        for (Path file : filesIn(directory)) {
+            assertThat(file).content().doesNotContainPattern("@[A-Z_]+@|#if |#end|QuorumRegister|Paxos|\"tendermint\"");
+        }
+    }
+
+    @Test
     void bothKindsOfProjectSetTheOptionsOfTheTestJvmInOneProperty() {
         execute(0, "init", directory.resolve("maven").toString());
         execute(0, "init", "--gradle", directory.resolve("gradle").toString());
