@@ -54,6 +54,7 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
         return all;
     }
 
+    @SuppressWarnings("rawtypes") // a class literal has no type argument
     private static MessageSchema schemaOf(int node) {
         return MessageSchema.EMPTY
                 .signature(Signature.class, Signature::signer)

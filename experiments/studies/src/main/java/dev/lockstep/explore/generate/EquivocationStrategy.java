@@ -69,16 +69,19 @@ public final class EquivocationStrategy implements Strategy {
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
         FaultTiming times =
                 FaultTiming.of(cluster, model.environment(), scale.longest().multipliedBy(TIMEOUTS));
-        FaultSchedule schedule = FocusGroup.of(draw, cluster)
-                .place(new FaultSchedule(faults(draw, catalog, times), null, List.of(), null));
+
         Ending ending = clusters.checks().mayOmitLiveness() && draw.happens("only safety", 0.8)
                 ? Ending.SAFETY_ONLY
                 : clusters.checks().quietEnding(draw);
+        // a protocol may rely on in-order links for its liveness, since they retransmit
+        boolean mayDrop = ending == Ending.SAFETY_ONLY || catalog.hasDatagrams();
+        FaultSchedule schedule = FocusGroup.of(draw, cluster)
+                .place(new FaultSchedule(faults(draw, catalog, times, mayDrop), null, List.of(), null));
         return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, ending)
                 .scenario((stop, loads) -> List.of(loads.concurrent(Duration.ZERO, stop)), null);
     }
 
-    private static FaultPlan faults(KeyedDraw draw, FaultCatalog catalog, FaultTiming times) {
+    private static FaultPlan faults(KeyedDraw draw, FaultCatalog catalog, FaultTiming times, boolean mayDrop) {
         List<NodeTarget> replicas = new ByzantineFaultGenerator(draw, catalog.deployment()).replicas();
         int faulty = catalog.deployment().survivedByzantine();
         List<NodeTarget> correct = replicas.subList(faulty, replicas.size());
@@ -86,7 +89,7 @@ public final class EquivocationStrategy implements Strategy {
         for (NodeTarget replica : replicas.subList(0, faulty)) {
             faults.add(new NodeFault.Byzantine(replica, Duration.ZERO, null, Behaviours.EQUIVOCATION, 1, List.of()));
         }
-        if (draw.happens("round partitions", 0.9)) {
+        if (mayDrop && draw.happens("round partitions", 0.9)) {
             faults.add(new LinkFault.RoundPartitions(Duration.ZERO, times.healAt(), correct));
         }
         // one replica that forgets its lock is outvoted by the others that hold it

@@ -335,7 +335,7 @@ public final class FaultCatalog {
             case ROUND_PARTITIONS ->
                 when(
                         deployment.survivedByzantine() > 0
-                                && !usesSockets
+                                && hasDatagrams()
                                 && all.get(0).nodes().size() > 1,
                         row.one(
                                 "",
