@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class BftClient implements Node {
 
-    private enum Timers implements Timer {
+    enum Timers implements Timer {
         RETRY
     }
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.Faults;
-import dev.lockstep.kernel.Arrival;
+import dev.lockstep.host.DropReason;
+import dev.lockstep.node.Message;
+import dev.lockstep.trace.Dispatch;
+import dev.lockstep.trace.DispatchListener;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,21 +31,24 @@ class RoundPartitionsTest {
     }
 
     @Test
-    void onlyMessagesBetweenListedNodesOnDifferentSidesAreDropped() {
+    void onlyMessagesBetweenListedNodesAreDropped() {
         Run run = Runner.prepare(
-                scenario("pbft", "nodes: 4, duration: 1s, faults: [roundPartitions: {at: 0s, nodes: [1, 2, 3]}]"),
+                scenario("pbft", "nodes: 4, duration: 5s, faults: [roundPartitions: {at: 0s, nodes: [1, 2, 3]}]"),
                 SEED);
-        Set<String> arrived = new TreeSet<>();
-        run.simulation().hooks().intercept((Arrival arrival) -> {
-            boolean isListed = List.of(1, 2, 3).containsAll(List.of(arrival.from(), arrival.to()));
-            boolean crosses = false;
-            arrived.add((isListed ? "listed" : "unlisted") + (crosses ? " across" : " within"));
-            return false;
+        Set<Integer> affected = new TreeSet<>();
+        run.simulation().listen(new DispatchListener() {
+            @Override
+            public void dispatched(Dispatch dispatch) {}
+
+            @Override
+            public void lost(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
+                affected.addAll(List.of(from, to));
+            }
         });
 
         RunResult result = run.execute(ProgressListener.NONE);
 
-        assertThat(arrived).containsExactly("listed within", "unlisted across", "unlisted within");
+        assertThat(affected).containsExactly(1, 2, 3);
         assertThat(result.drops().get("PARTITION")).isPositive();
         assertThat(result.drops().get("LOSS")).isZero();
     }
