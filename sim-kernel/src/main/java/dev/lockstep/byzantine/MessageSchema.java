@@ -3,6 +3,7 @@ package dev.lockstep.byzantine;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -190,6 +191,15 @@ public final class MessageSchema {
             return (allowsInvalid && signed.sign() != null) || !isForeign(value, self);
         }
         return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
+    }
+
+    /** Returns the parts of a value that a node may change, or the elements of a list. */
+    List<?> editableParts(Object value, int self) {
+        Record parts = partsOf(value);
+        if (parts != null && isEditable(value, self)) {
+            return Arrays.asList(RecordType.of(parts).values(parts));
+        }
+        return value instanceof List<?> elements ? elements : List.of();
     }
 
     /**

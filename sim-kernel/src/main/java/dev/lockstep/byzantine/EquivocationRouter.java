@@ -1,0 +1,195 @@
+package dev.lockstep.byzantine;
+
+import static dev.lockstep.byzantine.RoundSchedule.NO_TWIN;
+
+import dev.lockstep.byzantine.RoundSchedule.Partition;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Damaged;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Routes the messages of the twins of an {@link Equivocation} by the partition of their round. */
+final class EquivocationRouter implements TwinRouter {
+
+    /** A decision that is made for each phase, with a probability that is chosen for each epoch. */
+    private enum Choice {
+        /** A peer also receives from the twin on the other side. */
+        SENDS_ACROSS(0, 0, 0.5, 1),
+        /** A twin also receives from the peers on the other side. */
+        RECEIVES_ACROSS(0, 0, 0.5, 1),
+        /** The second twin sends variants. Each message type has its own probability. */
+        VARIES(0, 0, 0.3, 1),
+        /** The same for a message with much content, such as a proposal. Varied votes would only stall the round. */
+        VARIES_PROPOSAL(0, 0.5, 1, 1);
+
+        @SuppressWarnings("ImmutableEnumChecker") // never modified
+        private final double[] probabilities;
+
+        Choice(double... probabilities) {
+            this.probabilities = probabilities;
+        }
+    }
+
+    private record Outgoing(int twin, int to, Message message) {}
+
+    private final Misbehaviour fault;
+    private final Compromises compromises;
+    private final Cluster cluster;
+    private final @Nullable Variants variants;
+    /** The messages of the current callback. */
+    private final List<Outgoing> produced = new ArrayList<>();
+    /** The messages that follow those of the other twin. */
+    private final List<Outgoing> postponed = new ArrayList<>();
+
+    private long callbacks;
+
+    EquivocationRouter(Misbehaviour fault, Compromises compromises, @Nullable Variants variants) {
+        this.fault = fault;
+        this.compromises = compromises;
+        this.cluster = compromises.cluster();
+        this.variants = variants;
+    }
+
+    @Override
+    public boolean misleadsSecond() {
+        return true;
+    }
+
+    @Override
+    public boolean receives(NodeContext host, int twin, int from, Message arrived) {
+        Message message = ToSecond.unwrap(arrived);
+        if (from == NodeContext.ENVIRONMENT || message instanceof Damaged) {
+            return twin == FIRST;
+        } else if (variants != null && twin == FIRST) {
+            variants.received(message, cluster.isReplica(from));
+        }
+        if (twin == FIRST && !fault.isVictim(from)) {
+            return true;
+        } else if (!cluster.isReplica(from)) {
+            // each twin misses a different third of the requests
+            return Draws.below(bits(message.contentHash()), 3) != twin;
+        }
+        Partition partition = partitionOf(host, message);
+        int fromTwin = arrived instanceof ToSecond ? SECOND : compromises.colludes(from, fault) ? FIRST : NO_TWIN;
+        return partition.connects(from, fromTwin, host.id(), twin)
+                || !equivocates(partition)
+                || happens(Choice.RECEIVES_ACROSS, 0, partition);
+    }
+
+    @Override
+    public void send(NodeContext host, int twin, int to, Message message) {
+        if (twin == FIRST || (to >= 0 && to < cluster.size())) {
+            produced.add(new Outgoing(twin, to, message));
+        }
+    }
+
+    @Override
+    public void flush(NodeContext host) {
+        int start = 0;
+        while (start < produced.size()) {
+            int end = endOfBroadcast(start);
+            route(host, produced.subList(start, end));
+            start = end;
+        }
+        produced.clear();
+        if ((bits(callbacks++) & 1) == 0) {
+            postponed.forEach(outgoing -> transmit(host, outgoing));
+            postponed.clear();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the receivers of a broadcast share one object
+    private int endOfBroadcast(int start) {
+        Outgoing first = produced.get(start);
+        int end = start + 1;
+        while (end < produced.size()
+                && produced.get(end).message == first.message
+                && produced.get(end).twin == first.twin) {
+            end++;
+        }
+        return end;
+    }
+
+    /** Routes the copies of one message. */
+    private void route(NodeContext host, List<Outgoing> copies) {
+        if (copies.stream().allMatch(copy -> copy.to == host.id())) {
+            copies.forEach(copy -> transmit(host, copy));
+            return;
+        }
+        int twin = copies.get(0).twin;
+        Message original = copies.get(0).message;
+        Partition partition = partitionOf(host, original);
+        List<Message> versions = versions(twin, original, partition);
+        for (Outgoing copy : copies) {
+            Consumer<Outgoing> link = linkTo(host, twin, copy.to, partition);
+            if (link != null) {
+                versions.forEach(version -> link.accept(new Outgoing(twin, copy.to, version)));
+                compromises.reportVariants(host.id(), copy.to, original, versions);
+            }
+            // the first twin never receives what a correct node could not
+            if (copy.to == host.id() && twin == FIRST && happens(Choice.RECEIVES_ACROSS, 0, partition)) {
+                host.send(copy.to, new ToSecond(original));
+            }
+        }
+    }
+
+    private List<Message> versions(int twin, Message original, Partition partition) {
+        if (variants == null) {
+            return List.of(original);
+        }
+        Choice choice = variants.isComposite(original) ? Choice.VARIES_PROPOSAL : Choice.VARIES;
+        boolean varies = twin == SECOND && happens(choice, ContentHash.hash(original.kindName()), partition);
+        List<Message> versions = varies ? variants.of(original, bits(partition.phase())) : List.of(original);
+        variants.sent(original);
+        return versions;
+    }
+
+    /** Returns what sends a twin's messages to a node, now or later, or null if they do not reach it. */
+    private @Nullable Consumer<Outgoing> linkTo(NodeContext host, int twin, int to, Partition partition) {
+        boolean isTarget = fault.isVictim(to) && equivocates(partition);
+        // a colluding node decides which of its twins receives a message
+        if (to == host.id()
+                || compromises.colludes(to, fault)
+                || (isTarget ? partition.connects(host.id(), twin, to, NO_TWIN) : twin == FIRST)) {
+            return outgoing -> transmit(host, outgoing);
+        }
+        return isTarget && happens(Choice.SENDS_ACROSS, 0, partition) ? postponed::add : null;
+    }
+
+    private void transmit(NodeContext host, Outgoing outgoing) {
+        boolean isToSelf = outgoing.to == host.id();
+        if (outgoing.twin == SECOND && !isToSelf) {
+            compromises.markDeviated(host.id(), fault);
+        }
+        Message message = isToSelf || compromises.colludes(outgoing.to, fault)
+                ? ToSecond.addressed(outgoing.twin, outgoing.message)
+                : outgoing.message;
+        compromises.sendAsTwin(host, outgoing.twin, outgoing.to, message);
+    }
+
+    private Partition partitionOf(NodeContext host, Message message) {
+        return compromises.schedule().partitionOf(message, host.clockNanos());
+    }
+
+    private boolean equivocates(Partition partition) {
+        return Draws.happens(bits(partition.round()), fault.share());
+    }
+
+    private boolean happens(Choice choice, long subject, Partition partition) {
+        long ofEpoch = Mix.key(fault.groupKey(), choice.ordinal(), partition.epoch(), subject, 0);
+        double probability = choice.probabilities[(int) Draws.below(ofEpoch, choice.probabilities.length)];
+        return Draws.happens(Mix.key(ofEpoch, partition.phase(), 0, 0, 0), probability);
+    }
+
+    /** Returns random bits on which colluding nodes agree. */
+    private long bits(long about) {
+        return Mix.key(fault.groupKey(), about, 0, 0, 0);
+    }
+}
