@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Serves the clients of one replica: holds their requests until a block commits them, then executes them and replies.
@@ -74,6 +75,7 @@ public final class RequestPool {
             context.send(from, reply);
         } else if (replies.isAwaited(id.operationId) && !pending.containsKey(id) && request.verify(context)) {
             pending.put(id, request);
+            replies.accepted.add(id.operationId);
         }
         return true;
     }
@@ -153,7 +155,12 @@ public final class RequestPool {
         events.forEach(context::emit);
         events.clear();
         pending.remove(Id.of(signed));
-        repliesTo(signed.signer()).add(request, reply);
+        Replies replies = repliesTo(signed.signer());
+        replies.add(request, reply);
+        // other replicas reject a request that its client has abandoned, so this one would wait for it in vain
+        Set<Long> obsolete = replies.accepted.headSet(replies.firstUnanswered);
+        obsolete.forEach(operationId -> pending.remove(new Id(signed.signer(), operationId)));
+        obsolete.clear();
         return reply;
     }
 
@@ -165,6 +172,9 @@ public final class RequestPool {
     private static final class Replies {
 
         private final TreeMap<Long, ClientMessage> byOperation = new TreeMap<>();
+        /** The ids of the client's requests that may be pending. */
+        private final TreeSet<Long> accepted = new TreeSet<>();
+
         private long firstUnanswered;
 
         boolean isAwaited(long operationId) {

@@ -206,10 +206,7 @@ final class ByzantineNode implements NodeWrapper {
                 markDeviated();
             }
             if (signatures != null) {
-                signatures.check(
-                        misbehaviour.behaviour().name(),
-                        message,
-                        interceptor.host().storage());
+                signatures.check(misbehaviour.behaviour().name(), message);
             }
             expected = null;
             pass(position + 1, to, message);

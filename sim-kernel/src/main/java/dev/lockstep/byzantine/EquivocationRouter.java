@@ -58,7 +58,7 @@ final class EquivocationRouter implements TwinRouter {
     }
 
     @Override
-    public boolean misleadsSecond() {
+    public boolean misleadsTwins() {
         return true;
     }
 
@@ -133,7 +133,7 @@ final class EquivocationRouter implements TwinRouter {
                 versions.forEach(version -> link.accept(new Outgoing(twin, copy.to, version)));
                 compromises.reportVariants(host.id(), copy.to, original, versions);
             }
-            // the first twin never receives what a correct node could not
+            // only in this direction, so that the first twin never takes a variant for its own message
             if (copy.to == host.id() && twin == FIRST && happens(Choice.RECEIVES_ACROSS, 0, partition)) {
                 host.send(copy.to, new ToSecond(original));
             }

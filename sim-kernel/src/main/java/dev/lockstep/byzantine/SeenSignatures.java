@@ -77,25 +77,22 @@ final class SeenSignatures {
     /**
      * Checks a message that the behaviour sends.
      *
-     * @param disk the node's storage, which the behaviour could read when it began
      * @throws dev.lockstep.check.InvariantViolation if the message contains a forgery
      */
     @SuppressWarnings("ReferenceEquality") // the receivers of a broadcast share one object
-    void check(String behaviour, Message message, Storage disk) {
+    void check(String behaviour, Message message) {
         if (message == lastAllowed) {
             return;
         }
-        if (forgeryIn(message) != null) {
-            addAll(disk);
-            Object forgery = forgeryIn(message);
-            if (forgery != null) {
-                throw FailedCode.ofForgery(self, behaviour, forgery, schema.signerOf(forgery, self));
-            }
+        Object forgery = forgeryIn(message);
+        if (forgery != null) {
+            throw FailedCode.ofForgery(self, behaviour, forgery, schema.signerOf(forgery, self));
         }
         lastAllowed = message;
     }
 
-    private void addAll(Storage disk) {
+    /** Remembers the signed values on a disk. */
+    void addAll(Storage disk) {
         for (String cell : disk.cells()) {
             Object value = disk.get(cell, Object.class);
             if (value != null) {

@@ -1,9 +1,9 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.byzantine.MessageSchema.Fixed;
 import dev.lockstep.byzantine.RecordType.Field;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Mix;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +37,19 @@ record Splicer(MessageSchema schema, int self) {
             Object old = earlierValues[i];
             if (value != null && old != null && value.getClass() == old.getClass() && isOf(round, value)) {
                 values[i] = splice(value, old, round, bits);
-            } else if (!Objects.equals(value, self)
+            } else if (isReplaceable(value)
                     && !(MessageRound.isRound(field) && (keepsPosition || !MessageRound.isPosition(field)))
                     && (takesAll || (Mix.mix(bits, i) & 1) == 0)) {
                 values[i] = old;
             }
         }
         return schema.rebuild(current, values, self);
+    }
+
+    /** A signature may be replaced by one that the node has seen, unlike other fixed values, which do not cover the content. */
+    private boolean isReplaceable(@Nullable Object value) {
+        return value == null
+                || !(value.equals(self) || (schema.of(value) instanceof Fixed fixed && fixed.signer() == null));
     }
 
     /** Returns whether a part belongs to the round itself, like its block and unlike the certificate of an earlier one. */

@@ -75,9 +75,11 @@ public final class StructuralMutation implements ByzantineBehaviour {
         return schemas.apply(context, cluster);
     }
 
-    /** Returns an empty memory for another behaviour of this node. */
+    /** Returns the memory for another behaviour of this node, which may read the disk when it begins. */
     SeenSignatures seenSignatures(NodeContext context, Cluster cluster) {
-        return new SeenSignatures(schema(context, cluster), context.id(), !isPerNode);
+        SeenSignatures seen = new SeenSignatures(schema(context, cluster), context.id(), !isPerNode);
+        seen.addAll(context.storage());
+        return seen;
     }
 
     /**

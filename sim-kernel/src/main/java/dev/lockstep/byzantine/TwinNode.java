@@ -9,6 +9,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.NodeWrapper;
+import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
@@ -30,6 +31,8 @@ final class TwinNode implements NodeWrapper {
     private final TwinTimers timers = new TwinTimers();
     private final TwinContext firstContext = new TwinContext(FIRST);
     private @Nullable Second second;
+    /** Whether an instance may receive what no correct node could. This outlasts the fault, because messages may be late. */
+    private boolean isMisled;
 
     /** The second instance, which exists while its fault is active. */
     private static final class Second {
@@ -59,7 +62,7 @@ final class TwinNode implements NodeWrapper {
     @Override
     public void start(NodeContext context) {
         enter(context);
-        first.start(firstContext);
+        callFirst(() -> first.start(firstContext));
         leave(context);
     }
 
@@ -68,7 +71,7 @@ final class TwinNode implements NodeWrapper {
         enter(context);
         Message message = ToSecond.unwrap(arrived);
         if (receives(context, FIRST, from, arrived)) {
-            first.receive(firstContext.entered(), from, message);
+            callFirst(() -> first.receive(firstContext.entered(), from, message));
         }
         if (second != null && receives(context, SECOND, from, arrived)) {
             callSecond(second, (node, own) -> node.receive(own, from, message));
@@ -89,7 +92,7 @@ final class TwinNode implements NodeWrapper {
     public void timeout(NodeContext context, Timer timer) {
         enter(context);
         if (timers.takeIfDue(context, FIRST, timer)) {
-            first.timeout(firstContext.entered(), timer);
+            callFirst(() -> first.timeout(firstContext.entered(), timer));
         }
         if (second != null && timers.takeIfDue(context, SECOND, timer)) {
             callSecond(second, (node, own) -> node.timeout(own, timer));
@@ -98,11 +101,22 @@ final class TwinNode implements NodeWrapper {
         leave(context);
     }
 
+    /** The exceptions of a misled instance are no bugs, but it may still exit. */
+    private void callFirst(Runnable callback) {
+        try {
+            callback.run();
+        } catch (RuntimeException | AssertionError failure) {
+            if (!isMisled || !FailedCode.isCrash(failure) || failure instanceof ProcessExit) {
+                throw failure;
+            }
+        }
+    }
+
     private static void callSecond(Second twin, BiConsumer<Node, NodeContext> callback) {
         try {
             callback.accept(Objects.requireNonNull(twin.node), twin.context.entered());
         } catch (RuntimeException | AssertionError failure) {
-            if (!twin.router.misleadsSecond() || !FailedCode.isViolation(failure)) {
+            if (!twin.router.misleadsTwins() || !FailedCode.isViolation(failure)) {
                 throw failure;
             }
         }
@@ -127,6 +141,7 @@ final class TwinNode implements NodeWrapper {
 
     private void startSecond(NodeContext context, Second twin) {
         second = twin;
+        isMisled |= twin.router.misleadsTwins();
         twin.context.use(context);
         twin.context.storage.fork(context.storage());
         twin.node = factory.create(twin.context);

@@ -22,8 +22,8 @@ interface TwinRouter {
     /** Called at the end of each callback. */
     default void flush(NodeContext host) {}
 
-    /** Returns whether the second instance may receive what no correct node could, so that its exceptions are no bugs. */
-    default boolean misleadsSecond() {
+    /** Returns whether an instance may receive what no correct node could, such as the votes for its twin's proposal. */
+    default boolean misleadsTwins() {
         return false;
     }
 }

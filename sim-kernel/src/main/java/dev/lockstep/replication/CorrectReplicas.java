@@ -31,7 +31,9 @@ final class CorrectReplicas implements Invariant {
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         List<Class<? extends ProtocolEvent>> all = new ArrayList<>(interests);
-        all.add(NodeLifecycle.Compromised.class);
+        if (!all.isEmpty()) {
+            all.add(NodeLifecycle.Compromised.class);
+        }
         return all;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.replication;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutedRequests;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.Operation;
@@ -18,6 +19,11 @@ final class LogOrder implements ExecutionOrder {
     private final BitSet byzantine = new BitSet();
     private final ExecutedRequests requests = new ExecutedRequests();
     private final TreeMap<Long, Write> unapplied = new TreeMap<>();
+    private final Cluster cluster;
+
+    LogOrder(Cluster cluster) {
+        this.cluster = cluster;
+    }
 
     @Override
     public boolean isDeferrable() {
@@ -41,9 +47,12 @@ final class LogOrder implements ExecutionOrder {
         }
     }
 
+    /** Reports nothing if a client is Byzantine, because the writes that it sent need not be those that it invoked. */
     @Override
     public void tell(Listener listener) {
-        requests.tell(listener);
+        if (byzantine.nextSetBit(cluster.replicas()) < 0) {
+            requests.tell(listener);
+        }
     }
 
     @Override

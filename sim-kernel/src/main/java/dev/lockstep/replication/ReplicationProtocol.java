@@ -162,7 +162,7 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
 
     @Override
     public ExecutionOrder executionOrder(O options, Cluster cluster) {
-        return new LogOrder();
+        return new LogOrder(cluster);
     }
 
     @Override

@@ -131,4 +131,15 @@ class RequestsTest {
                 .hasMessageContaining(
                         "node 1 committed block #000002 (empty) at height 1, where node 0 had committed block #000001");
     }
+
+    @Test
+    void thePoolDropsARequestThatItsClientHasAbandoned() {
+        pool.receive(replica, CLIENT, request(CLIENT, 1));
+        pool.receive(replica, CLIENT, request(CLIENT, 3));
+        Signed<Request> afterRestart = SignatureScheme.ED25519.signAs(CLIENT, new Request(2, 1, 2, PUT));
+
+        pool.commit(replica, 1, new Digest(1), batch(afterRestart));
+
+        assertThat(pool.batch(9)).isEqualTo(batch(request(CLIENT, 3)));
+    }
 }

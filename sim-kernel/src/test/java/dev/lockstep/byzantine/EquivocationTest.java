@@ -1,6 +1,8 @@
 package dev.lockstep.byzantine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class EquivocationTest {
@@ -133,5 +136,21 @@ class EquivocationTest {
                         .mapToObj(slot ->
                                 schedule.partitionOf(new Begin(1), 2_000 * slot).connects(1, 2)))
                 .contains(true, false);
+    }
+
+    @Test
+    void anExceptionIsNoFailureOnceANodeMayHaveReceivedAnswersToItsTwin() {
+        Behaviours behaviours = new Behaviours(List.of(), true);
+        Compromises compromises = new Compromises(CLUSTER, behaviours, new RoundSchedule(1, 1, 1));
+        Misbehaviour fault = new Misbehaviour(behaviours.named("equivocation"), 1, new BitSet(), 1, 2);
+        Node node = compromises.over(unused -> new Echo()).create(context);
+        ThrowingCallable surprise = () -> node.receive(context, 0, new Begin(1));
+        assertThatThrownBy(surprise).isInstanceOf(ClassCastException.class);
+
+        compromises.begin(0, fault);
+        assertThatCode(surprise).doesNotThrowAnyException();
+
+        compromises.end(0, fault);
+        assertThatCode(surprise).as("an answer may be late").doesNotThrowAnyException();
     }
 }

@@ -90,9 +90,11 @@ class SignatureRuleTest {
         }
     }
 
-    private Node byzantine(Behaviours behaviours, String name) {
+    private Node byzantine(Behaviours behaviours, String... names) {
         Compromises compromises = new Compromises(CLUSTER, behaviours, new RoundSchedule(1, 1, 1));
-        compromises.begin(0, new Misbehaviour(behaviours.named(name), 1, new BitSet(), 1, 2));
+        for (String name : names) {
+            compromises.begin(0, new Misbehaviour(behaviours.named(name), 1, new BitSet(), 1, 2));
+        }
         return compromises.over(unused -> new Relay()).create(context);
     }
 
@@ -173,6 +175,38 @@ class SignatureRuleTest {
         assertThat(context.sentTo(2)).containsExactly(new Checked(1, 3, 0));
 
         assertThatThrownBy(() -> sendAfterVoteOfNode1(new Checked(1, 3, 0).signed()))
+                .hasMessageContaining("forged the signature of node 3");
+    }
+
+    @Test
+    void aBehaviourMayUseAVoteThatWasOnTheDiskWhenItBegan() {
+        Vote stored = new Vote(0, 3, WRITTEN);
+        context.storage().put("lock", stored, 1);
+        Node node = byzantine(new Behaviours(List.of(SCHEMA, new Sending(stored)), true), "sending");
+        node.start(context);
+        context.storage().remove("lock");
+
+        node.receive(context, 1, new Vote(1, 1, WRITTEN));
+
+        assertThat(context.sentTo(2)).containsExactly(stored);
+    }
+
+    @Test
+    void splicingNeverReplacesAFixedValue() {
+        record Token(int owner) {}
+        record Claim(long view, String text, Token token) implements RecordMessage {}
+        Splicer splicer = new Splicer(MessageSchema.EMPTY.fixed(Token.class).unsigned(Claim.class), 0);
+
+        assertThat(splicer.spliced(new Claim(2, "new", new Token(0)), new Claim(1, "old", new Token(3)), 0))
+                .isEqualTo(new Claim(2, "old", new Token(0)));
+    }
+
+    @Test
+    void equivocationDoesNotHideAForgeryOfAnotherBehaviour() {
+        Behaviours behaviours = new Behaviours(List.of(SCHEMA, new Sending(new Vote(1, 3, WRITTEN))), true);
+        Node node = byzantine(behaviours, "equivocation", "sending");
+
+        assertThatThrownBy(() -> node.receive(context, 0, new Vote(1, 0, WRITTEN)))
                 .hasMessageContaining("forged the signature of node 3");
     }
 }

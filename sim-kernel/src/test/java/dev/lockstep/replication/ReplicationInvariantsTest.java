@@ -148,4 +148,10 @@ class ReplicationInvariantsTest {
         legal(0, new Status(1, 9), CRASH, BOOT, new Status(1, 5), new Restarted(false), new Status(1, 3));
         violates("commit-index-decreased", 0, new Status(1, 2));
     }
+
+    @Test
+    void anInapplicableInvariantOfCorrectReplicasObservesNothing() {
+        assertThat(new CorrectReplicas(Invariant.notApplicable("locks", "there are none")).interests())
+                .isEmpty();
+    }
 }
