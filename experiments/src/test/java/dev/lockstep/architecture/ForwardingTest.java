@@ -30,8 +30,8 @@ class ForwardingTest {
     /** These forward only in a state that the probe does not set up, so their bytecode is checked instead. */
     private static final Set<String> STATEFUL = Set.of(
             "TwinNode.timeout",
-            "TwinNode$CopyContext.emit",
-            "TwinNode$CopyContext.storage",
+            "TwinNode$TwinContext.emit",
+            "TwinNode$TwinContext.storage",
             "MachineSaturation$Guarded.finish",
             "MachineSaturation$Guarded.observe",
             "FinalBacklogGuard.observe",
@@ -88,7 +88,10 @@ class ForwardingTest {
             new Exemption(
                     "TwinStorage.(put|remove|append|read|truncate|discardBefore|\\w+Position|sync|force|writeCache) .*",
                     "the second twin has its own copy of the data"),
-            new Exemption("QuorumRpc.(Request|Reply).(contentHash|sizeBytes) changes the result", "adds a header"),
+            new Exemption(
+                    "(QuorumRpc.(Request|Reply)|Signed).(contentHash|sizeBytes) changes the result", "adds a header"),
+            new Exemption("(Batch|QuorumCertificate)\\..*", "contains messages, and does not stand in for one"),
+            new Exemption("(Equivocation|ForgedValues)\\..*", "uses only the schema of the structural mutation"),
             new Exemption("ByzantineNode.InterceptingContext.send .*", "sends through the chain of behaviours"),
             new Exemption(
                     "(InterceptedNode.Tap|GroupNode.LocalContext).hostServices .*",

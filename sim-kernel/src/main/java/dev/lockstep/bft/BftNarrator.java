@@ -4,6 +4,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Telling;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ record BftNarrator(Narrator others) implements Narrator {
                     + operations(committed.operations()) + ")");
         }
         return others.tell(node, event);
+    }
+
+    @Override
+    public @Nullable Set<Integer> voters(ProtocolEvent event) {
+        return others.voters(event);
     }
 
     static String operations(List<Long> ids) {

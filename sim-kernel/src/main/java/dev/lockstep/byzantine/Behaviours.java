@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The registry of the Byzantine behaviours available for a protocol: the generic ones plus the protocol's own. */
 public final class Behaviours {
 
-    /** The name of the generic equivocation. A protocol's own behaviour of that name replaces it. */
-    @Internal
-    public static final String EQUIVOCATION = "equivocation";
+    private static final String EQUIVOCATION = "equivocation";
+
+    private final Equivocation equivocation;
 
     private final List<ByzantineBehaviour> ofProtocol;
     /** The behaviour that carries the protocol's schema, or null. */
@@ -61,9 +61,15 @@ public final class Behaviours {
         if (!names().contains(StructuralMutation.NAME)) {
             all.add(mutation);
         }
-        if (!names().contains(EQUIVOCATION)) {
-            all.add(new Equivocation(declared));
-        }
+        equivocation =
+                new Equivocation(names().contains(EQUIVOCATION) ? "generic-" + EQUIVOCATION : EQUIVOCATION, declared);
+        all.add(equivocation);
+    }
+
+    /** Returns the name of the generic equivocation, which has a prefix if the protocol has a behaviour of that name. */
+    @Internal
+    public String equivocation() {
+        return equivocation.name();
     }
 
     /** Returns the memory that holds a behaviour to the schema, or null if there is no schema or the behaviour is generic. */

@@ -112,7 +112,7 @@ public final class Compromises {
 
     void reportVariants(int node, int to, Message original, List<Message> sent) {
         if (listener != null && to != node && !sent.equals(List.of(original))) {
-            listener.altered(node, Behaviours.EQUIVOCATION, to, original, sent);
+            listener.altered(node, behaviours.equivocation(), to, original, sent);
         }
     }
 

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Equivocation extends TwinBehaviour {
 
+    private final String name;
     private final @Nullable StructuralMutation mutation;
 
     /** Creates the behaviour for a protocol with the given schema, or without one. */
-    Equivocation(@Nullable StructuralMutation mutation) {
+    Equivocation(String name, @Nullable StructuralMutation mutation) {
+        this.name = name;
         this.mutation = mutation;
     }
 
     @Override
     public String name() {
-        return Behaviours.EQUIVOCATION;
+        return name;
     }
 
     @Override

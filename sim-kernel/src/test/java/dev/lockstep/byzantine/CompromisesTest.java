@@ -226,6 +226,20 @@ final class CompromisesTest {
                         "behaviour=lie must be one of: silent, replay, twins, outdated, medley, forged-values, structural, equivocation");
     }
 
+    @Test
+    void theGenericEquivocationYieldsItsNameToTheProtocolsOwn() {
+        Plain own = new Plain() {
+            @Override
+            public String name() {
+                return "equivocation";
+            }
+        };
+        Behaviours behaviours = new Behaviours(List.of(own));
+
+        assertThat(behaviours.named("equivocation")).isSameAs(own);
+        assertThat(behaviours.named(behaviours.equivocation()).name()).isEqualTo("generic-equivocation");
+    }
+
     private void hear(String text, int from) {
         node.receive(context, from, new Word(text));
     }

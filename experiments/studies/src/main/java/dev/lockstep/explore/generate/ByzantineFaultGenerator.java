@@ -57,8 +57,9 @@ final class ByzantineFaultGenerator {
                         .toList();
         // structural mutation selects its messages itself
         double fraction = isStructural() ? 1 : draw.oneOf("share", FRACTIONS);
-        String behaviour =
-                isStructural() ? StructuralMutation.NAME : mixesOwn() ? ALL_BEHAVIOURS : Behaviours.EQUIVOCATION;
+        String behaviour = isStructural()
+                ? StructuralMutation.NAME
+                : mixesOwn() ? ALL_BEHAVIOURS : new Behaviours(deployment.behaviours()).equivocation();
         for (NodeTarget replica : replicas().subList(0, deployment.survivedByzantine())) {
             faults.add(new NodeFault.Byzantine(replica, from, null, behaviour, fraction, victims));
         }

@@ -85,9 +85,10 @@ public final class EquivocationStrategy implements Strategy {
         List<NodeTarget> replicas = new ByzantineFaultGenerator(draw, catalog.deployment()).replicas();
         int faulty = catalog.deployment().survivedByzantine();
         List<NodeTarget> correct = replicas.subList(faulty, replicas.size());
+        String behaviour = new Behaviours(catalog.deployment().behaviours()).equivocation();
         List<Fault> faults = new ArrayList<>();
         for (NodeTarget replica : replicas.subList(0, faulty)) {
-            faults.add(new NodeFault.Byzantine(replica, Duration.ZERO, null, Behaviours.EQUIVOCATION, 1, List.of()));
+            faults.add(new NodeFault.Byzantine(replica, Duration.ZERO, null, behaviour, 1, List.of()));
         }
         if (mayDrop && draw.happens("round partitions", 0.9)) {
             faults.add(new LinkFault.RoundPartitions(Duration.ZERO, times.healAt(), correct));

@@ -459,7 +459,7 @@ public final class FaultCatalog {
         List<FaultVariant> variants = new ArrayList<>();
         for (ByzantineBehaviour behaviour : behaviours.all()) {
             boolean isStructural = behaviour.name().equals(StructuralMutation.NAME);
-            boolean isGeneral = isStructural || behaviour.name().equals(Behaviours.EQUIVOCATION);
+            boolean isGeneral = isStructural || behaviour.name().equals(behaviours.equivocation());
             Function<Slot, Fault> generator = slot -> new NodeFault.Byzantine(
                     slot.node(),
                     slot.at(),
