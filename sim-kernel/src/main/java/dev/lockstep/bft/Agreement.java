@@ -28,7 +28,7 @@ final class Agreement implements Invariant {
     @Override
     public Examined examined() {
         return compared > 0
-                ? Examined.of(compared, "commits")
+                ? Examined.of(compared, "compared commits")
                 : Examined.nothing("no two correct replicas committed a block of the same height");
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.bft;
 import dev.lockstep.node.Message;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +58,15 @@ public final class Votes<T extends Message> {
         return voters.cardinality();
     }
 
-    /** Returns the signatures collected for this value, which need not be a quorum. */
+    /** Returns the signatures collected for this value, in the order of their signers. They need not be a quorum. */
     public QuorumCertificate<T> certificate(T value) {
         Tally tally = tallies.get(value);
-        return new QuorumCertificate<>(value, tally == null ? List.of() : tally.signatures);
+        return new QuorumCertificate<>(
+                value,
+                tally == null
+                        ? List.of()
+                        : tally.signatures.stream()
+                                .sorted(Comparator.comparingInt(Signature::signer))
+                                .toList());
     }
 }

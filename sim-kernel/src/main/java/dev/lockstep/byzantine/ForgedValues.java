@@ -57,32 +57,33 @@ final class ForgedValues implements ByzantineBehaviour {
             outbox.send(to, message instanceof Record parts ? (Message) forge(parts, cluster.isClient(to)) : message);
         }
 
-        private @Nullable Object forge(@Nullable Object part) {
+        /** Returns a forged copy of a part that this node may choose freely, or the original if nothing in it may change. */
+        private @Nullable Object forgePart(@Nullable Object part, boolean isReply) {
             if (part instanceof Value value) {
                 return new Value(TEXT, Math.max(TEXT.length(), value.sizeBytes()));
             } else if (part instanceof Record parts) {
-                return forge(parts, parts instanceof Operation || parts instanceof Outcome);
+                return forge(parts, isReply);
             } else if (part instanceof List<?> elements) {
                 List<@Nullable Object> forged = new ArrayList<>();
-                elements.forEach(element -> forged.add(forge(element)));
+                elements.forEach(element -> forged.add(forgePart(element, isReply)));
                 return forged.equals(elements) ? elements : Collections.unmodifiableList(forged);
             }
             return part;
         }
 
-        /**
-         * Returns a forged copy, or the original if it has no value that may change.
-         *
-         * @param isPlain whether the record needs no declaration: it is a reply to a client, or Lockstep's own data
-         */
-        private Object forge(Record original, boolean isPlain) {
-            if (!schema.isEditable(original, self) && !(isPlain && schema.of(original) == null)) {
+        private Object forge(Record original, boolean isReply) {
+            boolean isUndeclared = schema.of(original) == null;
+            boolean isFree = isUndeclared
+                    ? original instanceof Operation || original instanceof Outcome
+                    : schema.isEditable(original, self);
+            if (!isFree && !(isUndeclared && isReply)) {
                 return original;
             }
             @Nullable Object[] values = RecordType.of(original).values(original);
             boolean isChanged = false;
             for (int i = 0; i < values.length; i++) {
-                Object forged = forge(values[i]);
+                // an undeclared reply may be signed by another node, but the result in it is this node's own claim
+                Object forged = isFree || values[i] instanceof Outcome ? forgePart(values[i], isReply) : values[i];
                 isChanged |= forged != values[i];
                 values[i] = forged;
             }

@@ -2,6 +2,7 @@ package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.QuorumRpc;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -174,6 +175,13 @@ public final class MessageSchema {
         return declaration instanceof Fixed fixed && fixed.signer() != null
                 ? fixed.signer().applyAsInt(value)
                 : otherwise;
+    }
+
+    /** Returns a copy in which Lockstep's own wrappers of messages are unsigned, unless they are declared otherwise. */
+    MessageSchema withUnsignedWrappers() {
+        List<Declaration> all = new ArrayList<>(declarations);
+        all.addAll(List.of(new Unsigned(QuorumRpc.Request.class), new Unsigned(QuorumRpc.Reply.class)));
+        return new MessageSchema(List.copyOf(all));
     }
 
     MessageSchema withoutInvalidSignatures() {

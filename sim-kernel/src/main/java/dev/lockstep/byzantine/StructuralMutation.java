@@ -72,7 +72,8 @@ public final class StructuralMutation implements ByzantineBehaviour {
     /** Returns the schema of a node. */
     @Internal
     public MessageSchema schema(NodeContext context, Cluster cluster) {
-        return schemas.apply(context, cluster);
+        MessageSchema declared = schemas.apply(context, cluster);
+        return RuntimeFeature.SIGNATURE_RULE.isIn(context) ? declared.withUnsignedWrappers() : declared;
     }
 
     /** Returns the memory for another behaviour of this node, which may read the disk when it begins. */

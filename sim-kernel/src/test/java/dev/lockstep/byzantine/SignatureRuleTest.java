@@ -13,6 +13,7 @@ import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Deviation;
 import dev.lockstep.protocol.Outbox;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.testing.RecordingContext;
@@ -127,13 +128,16 @@ class SignatureRuleTest {
     }
 
     @Test
-    void withoutASchemaAProtocolThatToleratesByzantineNodesHasOnlyItsRepliesForged() {
-        record Reply(Value value) implements RecordMessage {}
+    void withoutASchemaAProtocolThatToleratesByzantineNodesHasOnlyItsResultsForged() {
+        record Reply(Outcome outcome, Value signedByWriter) implements RecordMessage {}
 
-        byzantine(new Behaviours(List.of(), true), "forged-values").receive(context, 1, new Reply(WRITTEN));
+        Reply reply = new Reply(new Outcome(true, WRITTEN), WRITTEN);
 
-        assertThat(context.sentTo(2)).containsExactly(new Reply(WRITTEN));
-        assertThat(context.sentTo(CLIENT)).containsExactly(new Reply(new Value("forged", 7)));
+        byzantine(new Behaviours(List.of(), true), "forged-values").receive(context, 1, reply);
+
+        assertThat(context.sentTo(2)).containsExactly(reply);
+        assertThat(context.sentTo(CLIENT))
+                .containsExactly(new Reply(new Outcome(true, new Value("forged", 7)), WRITTEN));
     }
 
     @Test

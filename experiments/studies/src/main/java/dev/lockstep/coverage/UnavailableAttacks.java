@@ -114,10 +114,9 @@ public final class UnavailableAttacks {
 
     private List<String> ofSchema(List<Class<?>> messages) {
         if (lacksSchema()) {
-            return List.of(
-                    "without a MessageSchema, messages between replicas cannot be altered, only resent, and equivocation"
-                            + " is limited to what two correct instances send; extend BftProtocol, or return"
-                            + " StructuralMutation.of(schema) from behaviours()");
+            return List.of("without a MessageSchema, messages cannot be altered, only resent, and equivocation"
+                    + " is limited to what two correct instances send; extend BftProtocol, or return"
+                    + " StructuralMutation.of(schema) from behaviours()");
         }
         MessageSchema schema;
         try {

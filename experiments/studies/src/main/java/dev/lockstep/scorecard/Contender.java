@@ -73,8 +73,9 @@ public record Contender(Scenario scenario) {
                 .forEach(size -> notes.add(name() + " tolerates no Byzantine replica with " + size + " nodes; it needs "
                         + sizes.atLeast(size)));
         if (new UnavailableAttacks(scenario).lacksSchema()) {
-            notes.add(name() + " has no MessageSchema, so its Byzantine leader forges only replies to clients"
-                    + UnavailableAttacks.MANUAL);
+            notes.add(
+                    name() + " has no MessageSchema, so its Byzantine leader forges at most the results in its replies"
+                            + UnavailableAttacks.MANUAL);
         }
         return notes;
     }

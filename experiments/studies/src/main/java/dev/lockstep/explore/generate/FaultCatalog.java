@@ -468,8 +468,10 @@ public final class FaultCatalog {
                     isGeneral || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
                     slot.peers());
             if (!behaviour.isForClients()) {
-                // these two stand for all the attacks that the protocol does not list
-                int weight = isStructural ? behaviours.generated().size() : isGeneral ? COMMON : RARE;
+                // these stand for all the attacks that the protocol does not list
+                int weight = isStructural
+                        ? behaviours.generated().size()
+                        : behaviours.generated().contains(behaviour) ? RARE : COMMON;
                 variants.add(
                         row.one(behaviour.name(), weight, links(), generator).using(Budget.FAULTY_REPLICA));
             } else if (cluster.clients() > 1) {
