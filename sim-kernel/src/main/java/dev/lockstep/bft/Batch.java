@@ -26,17 +26,24 @@ public record Batch(List<Signed<Request>> requests) implements RecordMessage, Di
         return requests.isEmpty();
     }
 
-    /** Returns the operations. A request that is not validly signed is shown in full. */
+    /** Returns the operations with their signers. The signer of a forged request may be a replica. */
     @Override
     @Internal
     public Object displayed() {
         return requests.stream()
-                .map(request -> request.isAuthentic() ? request.value().operation() : request)
+                .map(request -> new SignedOperation(request.value().operation(), request.remark()))
                 .toList();
     }
 
     @Override
     public String toString() {
         return displayed().toString();
+    }
+
+    private record SignedOperation(Object displayed, String remark) implements Displayed {
+        @Override
+        public String toString() {
+            return displayed + " " + remark;
+        }
     }
 }

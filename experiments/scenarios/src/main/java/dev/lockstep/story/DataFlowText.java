@@ -10,6 +10,7 @@ import dev.lockstep.state.ContentText;
 import dev.lockstep.state.StateHistory.Section;
 import dev.lockstep.state.StateHistory.Variable;
 import dev.lockstep.state.StateHistory.Write;
+import dev.lockstep.story.DeviationLog.Send;
 import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +41,8 @@ final class DataFlowText {
     private static final int MAX_VALUE_LENGTH = 160;
     private static final int MIN_REPORTED_DELAY_MILLIS = 100;
     private static final String INDENT = "      ";
+
+    private static final Pattern PLEDGE = Pattern.compile("(?i)[\\w.]*(voted|lastVote|\\block|prepared|proposed)\\w*");
 
     private final Recording recording;
     private final EventGraph graph;
@@ -121,18 +125,16 @@ final class DataFlowText {
             title += ", sent at #" + event.cause();
         }
         keyFields(event).ifPresent(line -> details.add(0, line));
-        details.addAll(0, formatter.deviations().comparisons(log.handledBy(event)));
+        if (shown.stream().noneMatch(step -> step.event() == event.cause())) {
+            details.addAll(0, formatter.deviations().comparisons(log.handledBy(event)));
+        }
         details.addAll(changes(event));
         details.addAll(notRestored(event));
         if (flow.state().blockingSyncs().contains(event.event())) {
             details.add(BLOCKING_SYNC);
         }
         details.addAll(sent(event, shown));
-        details.addAll(formatter
-                .deviations()
-                .sent(log.sentBy(event.event()).stream()
-                        .filter(send -> !formatter.deviations().marks(send).isEmpty())
-                        .toList()));
+        details.addAll(deviations(event, shown));
         Violation violation = recording.violation();
         if (violation != null && event.event() == recording.focusEvent()) {
             details.add(
@@ -239,12 +241,21 @@ final class DataFlowText {
         for (Variable field : flow.state().variables()) {
             Write before =
                     field.node() == event.node() && field.section() == Section.FIELD ? field.at(last.event()) : null;
-            if (before != null && before.tags() != 0 && !Objects.equals(before.text(), field.textAt(event.event()))) {
+            if (before != null
+                    && (before.tags() != 0 || isPledge(before))
+                    && !Objects.equals(before.text(), field.textAt(event.event()))) {
                 lost.add("does not restore " + field.path() + ", which was "
                         + ContentText.truncated(String.valueOf(before.text()), MAX_VALUE_LENGTH));
             }
         }
         return withRest(lost.stream().limit(MAX_LOST).toList(), lost.size(), "field");
+    }
+
+    /** Returns whether a field may be what keeps a correct replica from voting twice. It need not have a traced value. */
+    private boolean isPledge(Write write) {
+        return !log.periods().isEmpty()
+                && write.text() != null
+                && PLEDGE.matcher(write.variable().path()).matches();
     }
 
     private int rank(Write write) {
@@ -308,6 +319,29 @@ final class DataFlowText {
                 .map(copies -> copies(event, copies))
                 .toList();
         return withRest(lines, byContent.size(), "message");
+    }
+
+    /** Lists the marked messages of an event that are withheld or that later steps receive, and counts the others. */
+    private List<String> deviations(Dispatch event, List<Dispatch> shown) {
+        List<String> lines = new ArrayList<>();
+        int others = 0;
+        for (List<Send> copies : DeviationText.grouped(
+                log.sentBy(event.event()).stream()
+                        .filter(send -> !formatter.deviations().marks(send).isEmpty())
+                        .toList(),
+                send -> send.hash)) {
+            if (copies.stream()
+                    .anyMatch(copy -> copy.kind == DeviationLog.Kind.WITHHELD
+                            || shown.stream().anyMatch(step -> step.event() == copy.delivery))) {
+                lines.addAll(formatter.deviations().sent(copies));
+            } else {
+                others++;
+            }
+        }
+        if (others > 0) {
+            lines.add("altered, conflicting or injected messages that no step receives: " + others);
+        }
+        return lines;
     }
 
     private String copies(Dispatch sending, List<Transmission> copies) {

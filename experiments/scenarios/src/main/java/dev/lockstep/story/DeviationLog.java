@@ -247,15 +247,22 @@ public final class DeviationLog implements DeviationListener {
         return byEvent.computeIfAbsent(number, first -> new Activity());
     }
 
-    /** An enum, such as the phase of a vote, counts as part of the type, and so does the signer of a forwarded message. */
     private static List<Object> roundOf(Send send) {
-        OptionalLong round = MessageRound.of(send.message);
+        return roundOf(send.from, send.message);
+    }
+
+    /**
+     * Returns a key for a sender's messages of one type and round; empty if there is no round. An enum, such as the phase
+     * of a vote, counts as part of the type, and so does the signer of a forwarded message.
+     */
+    static List<Object> roundOf(int from, Message message) {
+        OptionalLong round = MessageRound.of(message);
         if (round.isEmpty()) {
             return List.of();
         }
-        List<Object> key = new ArrayList<>(
-                List.of(send.from, send.message.kindName(), round.getAsLong(), ContentText.remarks(send.message)));
-        Parts.fields(Envelope.open(send.message), (field, value) -> {
+        List<Object> key =
+                new ArrayList<>(List.of(from, message.kindName(), round.getAsLong(), ContentText.remarks(message)));
+        Parts.fields(Envelope.open(message), (field, value) -> {
             if (value instanceof Enum) {
                 key.add(value);
             }

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.ContentText;
@@ -11,6 +12,7 @@ import dev.lockstep.story.DeviationLog.Send;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +26,11 @@ final class DeviationText {
 
     private static final int MAX_DIFFERENCES = 5;
     private static final int MAX_VERSIONS = 2;
+    private static final int MAX_LISTED_VERSIONS = 4;
     private static final int MAX_MESSAGES = 6;
+
+    /** Shorter messages are compared at a glance. */
+    private static final int MAX_GLANCE_LENGTH = 140;
 
     private final DeviationLog log;
     private final Cluster cluster;
@@ -115,7 +121,7 @@ final class DeviationText {
         Message original = send.kind == Kind.ALTERED ? send.original : null;
         if (original != null) {
             lines.add("altered by " + send.behaviour + ": " + differences(original, send.message));
-            lines.add("  original: " + text(original));
+            lines.add("  original: " + text(original, send.from));
         } else if (send.kind != Kind.UNCHANGED) {
             lines.add(word(send.kind) + " by " + send.behaviour);
         }
@@ -127,7 +133,7 @@ final class DeviationText {
                 lines.add("conflicts with the original, sent" + route);
             } else {
                 lines.add("conflicts with the one sent" + route + ": " + differences(other.message, send.message));
-                lines.add("  that one: " + text(other.message));
+                lines.add("  that one: " + text(other.message, other.from));
             }
         });
         if (versions.size() > MAX_VERSIONS) {
@@ -152,8 +158,8 @@ final class DeviationText {
         messages.stream().limit(MAX_MESSAGES).forEach(copies -> {
             Send first = copies.get(0);
             lines.add((first.kind == Kind.WITHHELD
-                            ? "withholds " + text(first.message) + " from "
-                            : "sends " + text(first.message) + " to ")
+                            ? "withholds " + text(first.message, first.from) + " from "
+                            : "sends " + text(first.message, first.from) + " to ")
                     + receivers(copies)
                     + parenthesized(twin(first)));
             comparisons(first).forEach(line -> lines.add("  " + line));
@@ -164,9 +170,37 @@ final class DeviationText {
         return lines;
     }
 
+    /** Lists conflicting messages in the order of their sending. If they are many, those given first are shown. */
+    List<String> versions(List<Send> sends) {
+        Collection<List<Send>> all = grouped(sends, send -> send.hash);
+        List<List<Send>> shown = all.stream()
+                .limit(MAX_LISTED_VERSIONS)
+                .map(copies -> copies.stream()
+                        .sorted(Comparator.comparingLong(copy -> copy.event))
+                        .toList())
+                .sorted(Comparator.comparingLong(copies -> copies.get(0).event))
+                .toList();
+        Message first = shown.get(0).get(0).message;
+        List<String> lines = new ArrayList<>(List.of(
+                "sends " + all.size() + " conflicting messages" + (all.size() > shown.size() ? ", including:" : ":")));
+        for (List<Send> copies : shown) {
+            Send send = copies.get(0);
+            String text = text(send.message, send.from);
+            lines.add("  " + text + " to " + receivers(copies)
+                    + parenthesized(joined(twin(send), send.kind == Kind.UNCHANGED ? "" : word(send.kind))));
+            if (send.kind == Kind.ALTERED && send.original != null) {
+                lines.add("    differs from its original: " + differences(send.original, send.message));
+            } else if (text.length() > MAX_GLANCE_LENGTH && !send.message.equals(first)) {
+                lines.add("    differs from the first: " + differences(first, send.message));
+            }
+        }
+        return lines;
+    }
+
     private String receivers(List<Send> copies) {
         return EventFormatter.listed(copies.stream()
                 .map(copy -> copy.to)
+                .distinct()
                 .sorted()
                 .map(cluster::nameOf)
                 .toList());
@@ -180,8 +214,19 @@ final class DeviationText {
                         + (all.size() > MAX_DIFFERENCES ? "; and " + (all.size() - MAX_DIFFERENCES) + " more" : "");
     }
 
-    private String text(Message message) {
-        return ContentText.of("", message, ContentText.MAX_LENGTH, digests);
+    /** Formats a message, without a valid signature of its sender. */
+    String text(Message message, int sender) {
+        return ContentText.of(
+                "",
+                remarks(message, sender).isEmpty() ? Envelope.open(message) : message,
+                ContentText.MAX_LENGTH,
+                digests);
+    }
+
+    /** Returns what the envelope of a message says, unless that is only a valid signature of its sender. */
+    static String remarks(Message message, int sender) {
+        String remarks = ContentText.remarks(message);
+        return remarks.equals("signed by " + sender) ? "" : remarks;
     }
 
     private static String word(Kind kind) {

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects the few fields that best summarize a replica. Those that its author marked come first. The others are scalars that
- * change, but rarely, are near the root of
- * the object graph, and have a name that protocols use for their control state.
+ * change, but rarely, are near the root of the object graph, and have a name that protocols use for their control state.
  */
 final class KeyFields {
 
@@ -48,8 +47,10 @@ final class KeyFields {
                     .map(StateHistory.Write::text)
                     .filter(Objects::nonNull)
                     .collect(Collectors.toSet());
-            boolean isShort = values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
-            if (isShort && ((values.size() > 1 && !variable.isReference()) || isControlState(variable.path()))) {
+            // a lock usually holds a whole block
+            boolean fits = name(variable.path()).startsWith("locked")
+                    || values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
+            if (fits && ((values.size() > 1 && !variable.isReference()) || isControlState(variable.path()))) {
                 scores.merge(variable.path(), score(variable.path(), values.size()), Math::max);
             }
         }

@@ -1,17 +1,18 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
 import dev.lockstep.story.DeviationLog.Kind;
 import dev.lockstep.story.DeviationLog.Send;
 import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,9 +23,9 @@ import java.util.stream.Stream;
 final class MessageTrace {
 
     private static final int STATEMENTS_PER_SENTENCE = 2;
-    private static final int SENTENCES_PER_OTHER_DEVIATION = 8;
+
     private static final int MIN_DECISIVE = 3;
-    private static final String INDENT = "\n           ";
+    private static final String INDENT = "\n         ";
 
     private final Recording recording;
     private final EventGraph graph;
@@ -32,6 +33,9 @@ final class MessageTrace {
     private final DeviationText text;
     private final ViolationRounds rounds;
     private final long end;
+
+    /** The events in which the nodes of the violation decide its index. */
+    private final Set<Long> decisions = new TreeSet<>();
 
     /** The deviating messages in the causal past, each as its copies. */
     private final Collection<List<Send>> deviations;
@@ -43,52 +47,65 @@ final class MessageTrace {
         this.text = recording.formatter().deviations();
         this.rounds = new ViolationRounds(recording);
         this.end = recording.focusEvent();
+        rounds.decisions().forEach(decision -> decisions.add(decision.event()));
         List<Send> inPast = new ArrayList<>();
         CausalPast past = log.periods().isEmpty() ? CausalPast.ofEnd(0) : CausalPast.of(recording);
+        // what causes a stall may follow the last progress
+        long last = recording.stall().isPresent() ? Long.MAX_VALUE : end;
         for (Send send : log.sends()) {
             boolean isInPast = send.kind == Kind.WITHHELD
-                    ? send.event <= end && past.contains(send.to, send.event)
-                    : send.delivery > 0 && send.delivery <= end && past.contains(send.to, send.delivery);
+                    ? send.event <= last && past.contains(send.to, send.event)
+                    : send.delivery > 0 && send.delivery <= last && past.contains(send.to, send.delivery);
             if (isInPast
                     && recording.isInFailedGroup(send.from)
                     && !text.marks(send).isEmpty()) {
                 inPast.add(send);
             }
         }
-        this.deviations = DeviationText.grouped(inPast, MessageTrace::version);
-    }
-
-    private static Object version(Send send) {
-        return List.of(send.from, send.hash, send.kind);
+        this.deviations = DeviationText.grouped(inPast, send -> List.of(send.from, send.hash, send.kind));
     }
 
     /**
-     * Returns the deviating messages, most relevant first: those of the violation's rounds, then those that a correct node
-     * acted upon, and among equals the latest.
+     * Returns the deviating messages, most relevant first: those that triggered the violation or a commit of its index,
+     * those of its rounds, then those that a correct node acted upon, and among equals the latest. For a stall, those closest to its
+     * beginning come first.
      */
     List<List<Send>> ranked(Predicate<Dispatch> changesState) {
-        record Ranked(List<Send> copies, boolean isWithheld, long round, boolean isIgnored) {}
+        record Ranked(List<Send> copies, boolean isWithheld, long distance, boolean isIgnored) {}
         return deviations.stream()
                 .map(copies -> new Ranked(
                         copies,
                         copies.get(0).kind == Kind.WITHHELD,
-                        rounds.rank(copies.get(0).message),
+                        distance(copies),
                         copies.stream().noneMatch(copy -> isActedUpon(copy, changesState))))
                 .sorted(Comparator.comparing(Ranked::isWithheld)
-                        .thenComparingLong(Ranked::round)
+                        .thenComparingLong(Ranked::distance)
                         .thenComparing(Ranked::isIgnored)
                         .thenComparingLong(ranked -> -ranked.copies().get(0).event))
                 .map(Ranked::copies)
                 .toList();
     }
 
-    /** Returns how many of the ranked messages are of the violation's rounds; if none is, the first few stand in. */
+    private long distance(List<Send> copies) {
+        Send first = copies.get(0);
+        if (recording.stall().isPresent()) {
+            return Math.abs(first.event - end);
+        } else if (copies.stream().anyMatch(copy -> copy.delivery == end || decisions.contains(copy.delivery))) {
+            return -1;
+        }
+        // an answer to a client cannot make replicas disagree
+        return recording.cluster().isReplica(first.to) || recording.conflict().isPresent()
+                ? rounds.rank(first.message)
+                : ViolationRounds.UNRELATED;
+    }
+
+    /** Returns how many of the ranked messages are related to the violation; if none is, the first few stand in. */
     long decisive(List<List<Send>> ranked) {
-        long inRounds = ranked.stream()
-                .map(copies -> copies.get(0))
-                .filter(send -> send.kind != Kind.WITHHELD && rounds.contains(send.message))
+        long related = ranked.stream()
+                .takeWhile(
+                        copies -> copies.get(0).kind != Kind.WITHHELD && distance(copies) < ViolationRounds.UNRELATED)
                 .count();
-        return inRounds > 0 ? inRounds : MIN_DECISIVE;
+        return related > 0 ? related : MIN_DECISIVE;
     }
 
     private boolean isActedUpon(Send send, Predicate<Dispatch> changesState) {
@@ -103,104 +120,46 @@ final class MessageTrace {
     /** Returns the sentences that a trace of this length has in addition to its own. The last counts what is left out. */
     List<Sentence> sentences(int limit) {
         List<Sentence> sentences = new ArrayList<>();
-        Set<Object> shown = new LinkedHashSet<>();
-        List<List<Send>> ranked = ranked(event -> false);
-        long wanted = Math.min(limit, decisive(ranked) + limit / SENTENCES_PER_OTHER_DEVIATION);
-        int omitted = 0;
-        for (int rank = 0; rank < ranked.size(); rank++) {
-            List<Send> copies = ranked.get(rank);
-            Send first = copies.get(0);
-            if (shown.contains(version(first))) {
-                continue;
-            } else if (graph.event(first.event) == null || rank >= wanted) {
-                omitted++;
-                continue;
-            }
-            sentences.add(deviation(copies));
-            shown.add(version(first));
-            // the sentence has the counterpart, unless that needs a comparison with its own original
-            text.conflicts(first).stream()
-                    .limit(1)
-                    .filter(other -> other.kind == Kind.UNCHANGED)
-                    .forEach(other -> shown.add(version(other)));
+        List<List<Send>> remaining = new ArrayList<>(ranked(event -> false));
+        List<List<Send>> wanted = remaining.stream().limit(decisive(remaining)).toList();
+        while (sentences.size() < (limit + 1) / 2
+                && !remaining.isEmpty()
+                && wanted.contains(remaining.get(0))
+                && graph.event(remaining.get(0).get(0).event) != null) {
+            sentences.add(deviation(remaining));
         }
-        Collection<List<Transmission>> statements = DeviationText.grouped(
-                rounds.messages().stream()
-                        .filter(sent -> !isOutsideProtocol(sent))
-                        .toList(),
-                sent -> ViolationRounds.statement(sent.message()));
+        RoundText roundText = new RoundText(recording, rounds.messages());
+        Collection<List<Transmission>> statements = roundText.statements();
         long room = (long) STATEMENTS_PER_SENTENCE * limit;
-        statements.stream().limit(room).map(this::statement).forEach(sentences::add);
-        sentences.addAll(omissions(omitted + log.discarded(), statements.size() - room));
+        statements.stream()
+                .limit(room)
+                .forEach(copies -> sentences.add(
+                        sentence(copies.get(0).cause(), copies.get(0).from(), roundText.statement(copies))));
+        decisions.stream()
+                .flatMap(decision -> recording.event(decision).stream())
+                .forEach(event -> roundText
+                        .quorum(event)
+                        .ifPresent(words -> sentences.add(sentence(event.event(), event.node(), words))));
+        long last = sentences.stream().mapToLong(Sentence::event).reduce(end, Math::max);
+        sentences.addAll(omissions(last, remaining.size() + log.discarded(), statements.size() - room));
         return sentences;
     }
 
-    /** Returns whether a message has a mark, or is from a Byzantine node to itself. */
-    private boolean isOutsideProtocol(Transmission sent) {
-        return (sent.to() == sent.from() && log.isByzantine(sent.from(), sent.cause()))
-                || !text.marks(log.find(sent)).isEmpty();
+    /** Removes the first of the ranked messages and those that conflict with it, and describes them in one sentence. */
+    private Sentence deviation(List<List<Send>> ranked) {
+        List<Send> copies = ranked.remove(0);
+        Set<Send> rivals = new LinkedHashSet<>(text.conflicts(copies.get(0)));
+        // the conflicts of a rival include the other copies of the first message
+        rivals.stream().findFirst().map(text::conflicts).ifPresent(rivals::addAll);
+        Set<Send> all = new LinkedHashSet<>(copies);
+        ranked.removeIf(other -> other.stream().anyMatch(rivals::contains) && all.addAll(other));
+        all.addAll(rivals);
+        Send first = Collections.min(all, Comparator.comparingLong(send -> send.event));
+        List<String> lines = rivals.isEmpty() ? text.sent(copies) : text.versions(List.copyOf(all));
+        return sentence(first.event, first.from, text.name(first.from, first.event) + " " + String.join(INDENT, lines));
     }
 
-    private Sentence deviation(List<Send> copies) {
-        Send first = copies.get(0);
-        List<String> lines = text.sent(copies);
-        return sentence(
-                first.event,
-                first.from,
-                text.name(first.from, first.event) + " "
-                        + String.join(INDENT, lines.stream().map(String::strip).toList()));
-    }
-
-    /** Describes the messages of all senders that say the same, with the replicas that handled them. */
-    private Sentence statement(List<Transmission> copies) {
-        Transmission first = copies.get(0);
-        List<String> others = new ArrayList<>();
-        String reached = "";
-        for (List<Transmission> ofSender : DeviationText.grouped(copies, Transmission::from)) {
-            String receivers = receivers(ofSender);
-            if (reached.isEmpty()) {
-                reached = receivers;
-            } else {
-                others.add(sender(ofSender.get(0)) + (receivers.equals(reached) ? "" : " (reaches " + receivers + ")"));
-            }
-        }
-        Dispatch sending = graph.event(first.cause());
-        return sentence(
-                first.cause(),
-                first.from(),
-                sender(first)
-                        + (sending == null
-                                ? ""
-                                : ", on " + recording.formatter().trigger(sending) + ",")
-                        + " sends " + recording.formatter().content(first.message(), ContentText.MAX_LENGTH)
-                        + ", which reaches " + reached
-                        + (others.isEmpty()
-                                ? ""
-                                : (others.size() == 1 ? "; so does " : "; so do ") + EventFormatter.listed(others)));
-    }
-
-    private String sender(Transmission sent) {
-        return text.name(sent.from(), sent.cause()) + DeviationText.parenthesized(DeviationText.twin(log.find(sent)));
-    }
-
-    private String receivers(List<Transmission> copies) {
-        List<Integer> reached = copies.stream()
-                .filter(copy -> copy.delivery() > 0 && copy.delivery() <= end)
-                .map(Transmission::to)
-                .distinct()
-                .sorted()
-                .toList();
-        long others = reached.stream().filter(to -> to != copies.get(0).from()).count();
-        return reached.isEmpty()
-                ? "no node"
-                : others == recording.cluster().replicas() - 1
-                        ? "all replicas"
-                        : EventFormatter.listed(reached.stream()
-                                .map(recording.formatter()::name)
-                                .toList());
-    }
-
-    private List<Sentence> omissions(long deviating, long statements) {
+    private List<Sentence> omissions(long event, long deviating, long statements) {
         List<String> parts = Stream.of(
                         counted(deviating, "altered, conflicting, injected or withheld"),
                         counted(statements, "other in the rounds of the violation"))
@@ -208,7 +167,7 @@ final class MessageTrace {
                 .toList();
         return parts.isEmpty()
                 ? List.of()
-                : List.of(sentence(end, -1, "messages that are not shown: " + String.join("; ", parts)));
+                : List.of(sentence(event, -1, "messages that are not shown: " + String.join("; ", parts)));
     }
 
     private static String counted(long count, String description) {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ final class SpaceTimeDiagram {
 
     private static final int MAX_TEXT_LENGTH = 4_000;
     private static final int MAX_DETAILS_LENGTH = 100_000;
+
+    /** An indented line of a sentence, such as one of several conflicting messages. */
+    private static final Pattern CONTINUATION = Pattern.compile("\\n {11}([^\\n]*)");
 
     private SpaceTimeDiagram() {}
 
@@ -157,7 +161,9 @@ final class SpaceTimeDiagram {
                             (hasViolation && i == last) || sentence.equals(decisive)
                                     ? "</time><span class=\"bad\">"
                                     : "</time><span>")
-                    .append(escaped(ContentText.truncated(sentence.text(), MAX_TEXT_LENGTH)))
+                    .append(CONTINUATION
+                            .matcher(escaped(ContentText.truncated(sentence.text(), MAX_TEXT_LENGTH)))
+                            .replaceAll("<small>$1</small>"))
                     .append("</span></button></li>\n");
         }
         return items.toString();

@@ -105,7 +105,7 @@ final class StallReport {
                         roles.names().stream().filter(role -> roles.nodeIn(role) == replica),
                         Stream.of(!simulation.isUp(replica) ? "down" : node.isPaused ? "paused" : "up"))
                 .collect(Collectors.joining(", "));
-        List<String> text = new ArrayList<>(List.of(formatter.name(replica) + ": " + state));
+        List<String> text = new ArrayList<>(List.of(formatter.name(replica, simulation.events()) + ": " + state));
         // the node's last major event, or else its last event of any kind, summarizes its state
         node.latest.values().stream()
                 .filter(observed -> !observed.equals(node.progress))

@@ -3,7 +3,6 @@ package dev.lockstep.story;
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
-import dev.lockstep.state.Parts;
 import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ViolationRounds {
 
-    /** The fields that tell apart equal votes of different replicas. */
-    private static final Pattern SENDER = Pattern.compile(
-            "(?i)(replica|voter|sender|from|node|signer|author|validator)(Id)?|sig|signature|mac|auth.*");
+    static final long UNRELATED = Long.MAX_VALUE;
 
     /** The number of earliest rounds that count as proposing a value. Later ones may only repeat it as an ancestor. */
     private static final int MAX_ROUNDS = 12;
 
     private final Recording recording;
+    private final TracedValues values;
+    private final boolean isBftFailure;
     private final List<Transmission> messages = new ArrayList<>();
 
     /** For each round, 0 if it has a value of the violation, or else its distance in events from a commit. */
@@ -37,16 +35,22 @@ final class ViolationRounds {
 
     ViolationRounds(Recording recording) {
         this.recording = recording;
-        TracedValues values = new TracedValues(recording);
-        boolean isBft = !recording.recorder().deviations().periods().isEmpty() || values.hasBlocks();
-        if (isBft && recording.violation() != null) {
-            scan(values);
-            recording.indexEvents().decisions().forEach(decision -> addRoundsBefore(decision.event()));
+        this.values = new TracedValues(recording);
+        this.isBftFailure = recording.violation() != null
+                && (!recording.recorder().deviations().periods().isEmpty() || values.hasBlocks());
+        if (isBftFailure) {
+            scan();
+            decisions().forEach(decision -> addRoundsBefore(decision.event()));
         }
     }
 
+    /** Returns the events in which the nodes of the violation decide its index; none for other kinds of protocols. */
+    List<ObservedEvent> decisions() {
+        return isBftFailure ? recording.indexEvents().decisions() : List.of();
+    }
+
     /** Collects the messages from the first one that concerns the violation. */
-    private void scan(TracedValues values) {
+    private void scan() {
         for (Dispatch event : recording.graph().dispatches()) {
             if (event.event() > recording.focusEvent() || !recording.cluster().isReplica(event.node())) {
                 continue;
@@ -57,7 +61,7 @@ final class ViolationRounds {
                 if (round.isEmpty() || !isBetweenReplicas(sent)) {
                     continue;
                 }
-                if (ranks.size() < MAX_ROUNDS && !sent.message().equals(previous) && concerns(values, sent.message())) {
+                if (ranks.size() < MAX_ROUNDS && !sent.message().equals(previous) && concerns(sent.message())) {
                     ranks.put(round.getAsLong(), 0L);
                 }
                 previous = sent.message();
@@ -75,7 +79,7 @@ final class ViolationRounds {
                 && (delivery == null || !recording.graph().isSyncCompletion(delivery));
     }
 
-    private boolean concerns(TracedValues values, Message message) {
+    private boolean concerns(Message message) {
         return values.tags(message) != 0
                 || (recording.scope().indexes().isEmpty() && recording.scope().isRelated(message));
     }
@@ -105,32 +109,19 @@ final class ViolationRounds {
         return entry != null && recording.scope().indexes().contains(entry);
     }
 
-    boolean contains(Message message) {
-        return rank(message) < Long.MAX_VALUE;
-    }
-
-    /** Returns a number that is lower for the messages of more relevant rounds. */
+    /** Returns a number that is lower for the messages of more relevant rounds. One without a round may still have a value of the violation. */
     long rank(Message message) {
         OptionalLong round = MessageRound.of(message);
-        return round.isEmpty() ? Long.MAX_VALUE : ranks.getOrDefault(round.getAsLong(), Long.MAX_VALUE);
+        return round.isPresent()
+                ? ranks.getOrDefault(round.getAsLong(), UNRELATED)
+                : values.tags(message) != 0 ? 0 : UNRELATED;
     }
 
     /** Returns the messages of the rounds, the most relevant rounds first. */
     List<Transmission> messages() {
         return messages.stream()
-                .filter(sent -> contains(sent.message()))
+                .filter(sent -> rank(sent.message()) < UNRELATED)
                 .sorted(Comparator.comparingLong(sent -> rank(sent.message())))
                 .toList();
-    }
-
-    /** Returns a key that the messages of different senders share if they say the same. */
-    static Object statement(Message message) {
-        List<Object> key = new ArrayList<>(List.of(message.kindName()));
-        Parts.fields(Envelope.open(message), (field, value) -> {
-            if (!SENDER.matcher(field).matches()) {
-                key.add(List.of(field, value instanceof Message part ? part.contentHash() : value));
-            }
-        });
-        return key;
     }
 }

@@ -86,16 +86,23 @@ final class ViolationScope {
     }
 
     private static boolean hasHeight(Object value) {
+        return hasField(value, HEIGHT);
+    }
+
+    private static boolean hasField(Object value, String name) {
         List<String> names = new ArrayList<>();
         Parts.fields(value, (field, part) -> names.add(field));
-        return names.contains(HEIGHT);
+        return names.contains(name);
     }
 
     /** Returns false for an event that counts heights if the violation counts log entries, and vice versa. */
     boolean countsLike(Object event) {
         return excludesHeights
                 ? !hasHeight(event)
-                : !excludesLogIndexes || !(event instanceof ReplicaProgress) || hasHeight(event);
+                : !excludesLogIndexes
+                        || hasHeight(event)
+                        || !(event instanceof ReplicaProgress
+                                || (event instanceof ProtocolEvent && hasField(event, INDEX)));
     }
 
     /** Adds the operations of a conflict and their clients. */

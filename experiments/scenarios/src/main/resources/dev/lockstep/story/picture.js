@@ -100,6 +100,15 @@ function followKeys(view) {
   });
 }
 
+/** Adds the fields that a restart lost to its sentence in the summary. Elements of collections are left to the event's panel. */
+function annotateRestarts(run) {
+  const lines = new Map([...document.querySelectorAll("#story button")].reverse().map((line) => [run.indexOf(Number(line.dataset.event)), line]));
+  lines.forEach((line, event) => {
+    const lost = run.notes(event).filter((note) => /^does not restore [\w.]+,/.test(note));
+    line.lastElementChild.append(...lost.map((note) => element("small", "  " + note)));
+  });
+}
+
 function followControls(view) {
   document.querySelectorAll("[role=tab]").forEach((tab) => tab.addEventListener("click", () => showTab(view, tab.getAttribute("aria-controls"))));
   document.querySelectorAll("#story button").forEach((line) => line.addEventListener("click", () => view.selectNumber(Number(line.dataset.event))));
@@ -163,6 +172,9 @@ async function begin() {
   byId("segments").checked = run.state.decisive === 0;
   const linked = eventInAddress(run);
   const opening = [linked, run.decisive, run.focus, run.count - 1].find((event) => event >= 0);
+  if (run.byzantine.length > 0) {
+    annotateRestarts(run);
+  }
   // the messages of an application are TCP segments, so its events in the causal trace explain more; so do the rounds of a Byzantine failure
   showTab(view, linked < 0 && (run.state.decisive > 0 || (run.violation && run.byzantine.length > 0) || (hasKinds(run) && run.replicas === run.nodes.length)) ? "summary" : "slice");
   await view.select(opening ?? -1, linked >= 0);

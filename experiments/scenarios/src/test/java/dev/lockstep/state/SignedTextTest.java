@@ -2,11 +2,14 @@ package dev.lockstep.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.bft.Batch;
 import dev.lockstep.bft.Digest;
 import dev.lockstep.bft.QuorumCertificate;
 import dev.lockstep.bft.SignatureScheme;
 import dev.lockstep.bft.Signed;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.RecordMessage;
+import dev.lockstep.replication.ClientMessage.Request;
 import dev.lockstep.testing.RecordingContext;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,14 @@ class SignedTextTest {
         assertThat(ContentText.of(certificate(0, 2))).isEqualTo("Vote[height=3, block=#a1b2c3] certified by [0, 2]");
         assertThat(Differences.between(certificate(0, 2), certificate(2, 2), new Digests(List::of)))
                 .hasToString("[signature: certified by [0, 2] → certified by [2, 2] (INVALID: a signer is repeated)]");
+    }
+
+    @Test
+    void aBatchShowsWhoSignedEachRequest() {
+        Signed<Request> request = SignatureScheme.ED25519.sign(
+                new RecordingContext(3), new Request(1, 1, 1, new KeyValueOperation.Get("k")));
+
+        assertThat(ContentText.of(new Batch(List.of(request)))).isEqualTo("[get k signed by 3]");
     }
 
     private static QuorumCertificate<Vote> certificate(int first, int second) {

@@ -82,6 +82,20 @@ class DeviationTextTest {
     }
 
     @Test
+    void eachOfSeveralConflictingMessagesIsListedOnce() {
+        log.sentByTwin(0, 0, 1, vote(7));
+        log.sentByTwin(0, 0, 2, vote(7));
+        log.altered(0, "equivocation", 3, vote(7), List.of(vote(8)));
+
+        assertThat(text.versions(log.sentBy(1)))
+                .containsExactly(
+                        "sends 2 conflicting messages:",
+                        "  Vote[phase=PREPARE, round=3, value=7] to node 1 and node 2 (first twin)",
+                        "  Vote[phase=PREPARE, round=3, value=8] to node 3 (altered)",
+                        "    differs from its original: value: 7 → 8");
+    }
+
+    @Test
     void anAlteredMessageConflictsWithTheOriginalThatAnotherNodeReceived() {
         log.altered(0, "equivocate", 1, vote(7), List.of(vote(8)));
         deliver(2, vote(7));

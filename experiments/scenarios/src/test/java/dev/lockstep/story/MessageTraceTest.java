@@ -24,10 +24,18 @@ class MessageTraceTest {
     @Test
     void theTraceShowsConflictingProposalsAndTheVotesForThem() {
         assertThat(RECORDING.story(Story.USUAL_SENTENCES).text())
-                .containsPattern("Byzantine node 0 sends PrePrepare.* twin\\)\n +conflicts with the one sent to")
+                .containsPattern("Byzantine node 0 sends 2 conflicting messages:\n +PrePrepare.* twin\\)\n +PrePrepare")
                 .containsPattern("node 2.* sends Prepare\\[view=0, sequence=1")
                 .containsPattern("node 3.* sends Prepare\\[view=0, sequence=1")
                 .doesNotContain("sequence=2");
+    }
+
+    @Test
+    void theTraceShowsTheVotesOnWhichEachCommitRests() {
+        assertThat(RECORDING.story(Story.USUAL_SENTENCES).text())
+                .containsPattern("node 2 commits after handling Commit\\[.* from Byzantine node 0")
+                .containsPattern("node 3 commits after handling Commit\\[.* from Byzantine node 0")
+                .doesNotContain("after a different");
     }
 
     @Test
