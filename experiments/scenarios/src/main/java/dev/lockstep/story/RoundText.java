@@ -115,7 +115,10 @@ final class RoundText {
         long others = reached.stream().filter(to -> to != copies.get(0).from()).count();
         return reached.isEmpty()
                 ? "no node"
-                : others == recording.cluster().replicas() - 1
+                : others
+                                == recording.cluster().replicas()
+                                                / recording.scenario().groups()
+                                        - 1
                         ? "all replicas"
                         : EventFormatter.listed(reached.stream()
                                 .map(recording.formatter()::name)
