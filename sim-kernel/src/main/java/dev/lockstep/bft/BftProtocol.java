@@ -62,6 +62,11 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
                         Signed.class,
                         Signed::signer,
                         own -> own.signature().scheme().signAs(node, own.value()))
+                .converted(
+                        QuorumCertificate.class,
+                        CertificateParts.class,
+                        CertificateParts::of,
+                        parts -> parts.assembledBy(node))
                 .digest(Digest.class, Digest::new)
                 .unsignedOtherwise();
     }

@@ -24,10 +24,12 @@ final class EquivocationRouter implements TwinRouter {
         SENDS_ACROSS(0, 0, 0.5, 1),
         /** A twin also receives from the peers on the other side. */
         RECEIVES_ACROSS(0, 0, 0.5, 1),
-        /** The second twin sends variants. Each message type has its own probability. */
-        VARIES(0, 0, 0.3, 1),
-        /** The same for a message with much content, such as a proposal. Varied votes would only stall the round. */
-        VARIES_PROPOSAL(0, 0.5, 1, 1);
+        /** The second twin sends variants of a message with much content, such as a proposal. Decided for each type, like the rest. */
+        VARIES_PROPOSAL(0, 0.5, 1, 1),
+        /** It varies or withholds its vote in a round that it does not lead, so that only the first twin's peers have a quorum. */
+        SPOILS_VOTE(0, 0, 0.3, 1, 1),
+        /** It sends {@link Decoys} before a message. */
+        SENDS_DECOYS(0, 0, 0, 0.3);
 
         @SuppressWarnings("ImmutableEnumChecker") // never modified
         private final double[] probabilities;
@@ -48,6 +50,7 @@ final class EquivocationRouter implements TwinRouter {
     /** The messages that follow those of the other twin. */
     private final List<Outgoing> postponed = new ArrayList<>();
 
+    private final LedRounds ledRounds = new LedRounds();
     private long callbacks;
 
     EquivocationRouter(Misbehaviour fault, Compromises compromises, @Nullable Variants variants) {
@@ -67,8 +70,8 @@ final class EquivocationRouter implements TwinRouter {
         Message message = ToSecond.unwrap(arrived);
         if (from == NodeContext.ENVIRONMENT || message instanceof Damaged) {
             return twin == FIRST;
-        } else if (variants != null && twin == FIRST) {
-            variants.received(message, cluster.isReplica(from));
+        } else if (twin == FIRST) {
+            observe(from, message);
         }
         if (twin == FIRST && !fault.isVictim(from)) {
             return true;
@@ -83,10 +86,26 @@ final class EquivocationRouter implements TwinRouter {
                 || happens(Choice.RECEIVES_ACROSS, 0, partition);
     }
 
+    private void observe(int from, Message message) {
+        if (variants != null) {
+            variants.received(message, cluster.isReplica(from));
+        }
+        if (cluster.isReplica(from)) {
+            ledRounds.add(message, false);
+        }
+    }
+
     @Override
     public void send(NodeContext host, int twin, int to, Message message) {
         if (twin == FIRST || (to >= 0 && to < cluster.size())) {
             produced.add(new Outgoing(twin, to, message));
+        }
+    }
+
+    @Override
+    public void stored(Object value) {
+        if (variants != null) {
+            variants.stored(value);
         }
     }
 
@@ -126,8 +145,13 @@ final class EquivocationRouter implements TwinRouter {
         int twin = copies.get(0).twin;
         Message original = copies.get(0).message;
         Partition partition = partitionOf(host, original);
-        List<Message> versions = versions(twin, original, partition);
+        List<Message> own = twin == SECOND ? versions(original, partition) : List.of(original);
+        List<Message> forOthers = twin == SECOND ? withDecoys(own, original, partition) : own;
+        if (variants != null) {
+            variants.sent(original);
+        }
         for (Outgoing copy : copies) {
+            List<Message> versions = copy.to == host.id() ? own : forOthers;
             Consumer<Outgoing> link = linkTo(host, twin, copy.to, partition);
             if (link != null) {
                 versions.forEach(version -> link.accept(new Outgoing(twin, copy.to, version)));
@@ -140,15 +164,31 @@ final class EquivocationRouter implements TwinRouter {
         }
     }
 
-    private List<Message> versions(int twin, Message original, Partition partition) {
-        if (variants == null) {
-            return List.of(original);
+    /** Returns what the second twin sends instead of a message, also to itself. */
+    private List<Message> versions(Message original, Partition partition) {
+        long type = ContentHash.hash(original.kindName());
+        long key = bits(partition.phase());
+        ledRounds.add(original, true);
+        if (variants != null && variants.isComposite(original)) {
+            List<Message> versions =
+                    happens(Choice.VARIES_PROPOSAL, type, partition) ? variants.of(original, key) : new ArrayList<>();
+            if (versions.isEmpty() || key < 0) {
+                versions.add(original);
+            }
+            return versions;
+        } else if (happens(Choice.SPOILS_VOTE, type, partition) && !ledRounds.contains(original)) {
+            return variants == null ? List.of() : variants.of(original, key);
         }
-        Choice choice = variants.isComposite(original) ? Choice.VARIES_PROPOSAL : Choice.VARIES;
-        boolean varies = twin == SECOND && happens(choice, ContentHash.hash(original.kindName()), partition);
-        List<Message> versions = varies ? variants.of(original, bits(partition.phase())) : List.of(original);
-        variants.sent(original);
-        return versions;
+        return List.of(original);
+    }
+
+    private List<Message> withDecoys(List<Message> versions, Message original, Partition partition) {
+        if (variants == null || !happens(Choice.SENDS_DECOYS, ContentHash.hash(original.kindName()), partition)) {
+            return versions;
+        }
+        List<Message> all = new ArrayList<>(variants.decoys(original, bits(~partition.phase())));
+        all.addAll(versions);
+        return all;
     }
 
     /** Returns what sends a twin's messages to a node, now or later, or null if they do not reach it. */

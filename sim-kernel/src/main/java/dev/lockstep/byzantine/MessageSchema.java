@@ -5,6 +5,7 @@ import dev.lockstep.node.Message;
 import dev.lockstep.protocol.QuorumRpc;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -199,6 +200,13 @@ public final class MessageSchema {
             return (allowsInvalid && signed.sign() != null) || !isForeign(value, self);
         }
         return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
+    }
+
+    /** Rebuilds a value or a list from new {@link #editableParts}. */
+    Object withParts(Object original, List<@Nullable Object> parts, int self) {
+        return original instanceof List
+                ? Collections.unmodifiableList(parts)
+                : rebuild(original, parts.toArray(), self);
     }
 
     /** Returns the parts of a value that a node may change, or the elements of a list. */

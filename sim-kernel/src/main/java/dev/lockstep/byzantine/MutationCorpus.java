@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,9 @@ final class MutationCorpus {
     /** Whole messages that this node sent, or received from a replica. */
     private final Map<Object, Pool> messages = new HashMap<>();
 
-    private final List<Generic> generics = new ArrayList<>();
+    /** The keys of the pools of records, in the order of their creation. */
+    private final List<Object> recordTypes = new ArrayList<>();
+
     private final List<Object> typesFromReplicas = new ArrayList<>();
     private final Set<Object> typesFromClients = new HashSet<>();
     /** A Bloom filter of the lists of messages that arrived inside other messages. */
@@ -68,6 +71,11 @@ final class MutationCorpus {
         index(message, false);
     }
 
+    /** Adds something that the node has assembled for itself, such as the certificate of a lock. */
+    void stored(Object value) {
+        index(value, false);
+    }
+
     void received(Message message, boolean isFromReplica) {
         Object type = typeOf(message);
         if (!isFromReplica) {
@@ -88,7 +96,9 @@ final class MutationCorpus {
         if (declared == null) {
             return sample(pools, key(field.name(), field.type()), bits);
         }
-        List<Generic> types = generics.stream().filter(declared::includes).toList();
+        List<Object> types = recordTypes.stream()
+                .filter(type -> type instanceof Generic generic && declared.includes(generic))
+                .toList();
         return types.isEmpty()
                 ? null
                 : sample(pools, types.get((int) Draws.below(Mix.mix64(bits), types.size())), bits);
@@ -100,6 +110,12 @@ final class MutationCorpus {
         return usesTypeArguments && field.generic() != null
                 ? sample(field, bits)
                 : sample(pools, key(field.name(), typeOf(value)), bits);
+    }
+
+    List<Record> sampleOfEachRecord(long bits) {
+        return recordTypes.stream()
+                .map(type -> (Record) Objects.requireNonNull(sample(pools, type, bits)))
+                .toList();
     }
 
     /** Returns a whole message of the same type, or null. */
@@ -142,7 +158,7 @@ final class MutationCorpus {
         return Number.class.isAssignableFrom(type) || type == Boolean.class || type == String.class;
     }
 
-    private void index(Message message, boolean isReceived) {
+    private void index(Object message, boolean isReceived) {
         observed++;
         partsLeft = MAX_PARTS;
         index("", message, isReceived);
@@ -161,10 +177,10 @@ final class MutationCorpus {
             return;
         }
         Object key = key(name, typeOf(value));
-        pools.computeIfAbsent(key, unseen -> new Pool()).add(value);
-        if (key instanceof Generic generic && !generics.contains(generic)) {
-            generics.add(generic);
+        if (value instanceof Record && !pools.containsKey(key)) {
+            recordTypes.add(key);
         }
+        pools.computeIfAbsent(key, unseen -> new Pool()).add(value);
         Record parts = value instanceof Number ? null : schema.partsOf(value);
         if (parts != null) {
             RecordType type = RecordType.of(parts);

@@ -56,6 +56,13 @@ final class RecordType {
             return new Field(name, element instanceof Class<?> plain ? plain : Object.class, element, false);
         }
 
+        boolean accepts(Record value) {
+            Generic own = generic();
+            return own == null
+                    ? type.isInstance(value)
+                    : of(value).typeOf(value) instanceof Generic given && own.includes(given);
+        }
+
         /** Returns its type if that is a class with one class as its argument, and otherwise null. */
         @Nullable
         Generic generic() {

@@ -2,7 +2,6 @@ package dev.lockstep.byzantine;
 
 import dev.lockstep.node.Message;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,8 +41,6 @@ record Rehasher(MessageSchema schema, int self) {
         if (rehashed.equals(parts)) {
             return schema.rehash(value, hashes);
         }
-        return value instanceof List
-                ? Collections.unmodifiableList(rehashed)
-                : schema.rebuild(value, rehashed.toArray(), self);
+        return schema.withParts(value, rehashed, self);
     }
 }

@@ -26,7 +26,8 @@ public final class RoundSchedule {
         Shape.SIDES_BY_ROUND, Shape.SIDES_BY_PHASE, Shape.SIDES_BY_EPOCH, Shape.MUTED, Shape.MUTED, Shape.MUTED
     };
     private static final double MUTED_NODES = 0.3;
-    private static final double INVERTED_LINKS = 0.3;
+    private static final double LOSING_LINKS = 0.3;
+    private static final double LEAKING_LINKS = 0.1;
 
     private final long seed;
     private final long slotNanos;
@@ -84,7 +85,11 @@ public final class RoundSchedule {
                 case SIDES_BY_ROUND -> side(round, from, fromTwin) == side(round, to, toTwin);
                 case SIDES_BY_PHASE -> side(phase, from, fromTwin) == side(phase, to, toTwin);
                 case SIDES_BY_EPOCH -> side(epoch, from, fromTwin) == side(epoch, to, toTwin);
-                case MUTED -> isMuted(to, toTwin) || isMuted(from, fromTwin) == isInverted(from, fromTwin, to);
+                case MUTED ->
+                    isMuted(to, toTwin)
+                            || (isMuted(from, fromTwin)
+                                    ? isInverted(from, to, LEAKING_LINKS)
+                                    : !isInverted(from, to, LOSING_LINKS));
             };
         }
 
@@ -98,8 +103,8 @@ public final class RoundSchedule {
                     : twin == TwinRouter.FIRST;
         }
 
-        private boolean isInverted(int from, int fromTwin, int to) {
-            return (phase & 1) == 0 && Draws.happens(Mix.key(phase, from, fromTwin, to, 0), INVERTED_LINKS);
+        private boolean isInverted(int from, int to, double probability) {
+            return (phase & 1) == 0 && Draws.happens(Mix.key(phase, from, to, 0, 0), probability);
         }
     }
 }

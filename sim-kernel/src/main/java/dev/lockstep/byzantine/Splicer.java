@@ -2,8 +2,12 @@ package dev.lockstep.byzantine;
 
 import dev.lockstep.byzantine.MessageSchema.Fixed;
 import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
+import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,50 @@ record Splicer(MessageSchema schema, int self) {
     Message spliced(Message original, Message earlier, long bits) {
         Record round = MessageRound.holder(original);
         return round == null ? null : (Message) splice(original, earlier, round, bits);
+    }
+
+    /**
+     * Returns a message that takes two or more fields from a record of another type, such as the block and the certificate of a
+     * decision; null if no donor has that many.
+     */
+    @Nullable
+    Message grafted(Message original, List<Record> donors, long bits) {
+        return graft(original, donors, bits) instanceof Message message && message != original ? message : null;
+    }
+
+    private Object graft(Object value, List<Record> donors, long bits) {
+        List<@Nullable Object> parts = new ArrayList<>(schema.editableParts(value, self));
+        Record target = schema.partsOf(value);
+        if (target == null || parts.isEmpty()) {
+            return value;
+        } else if (value instanceof Envelope envelope) {
+            parts.set(parts.indexOf(envelope.value()), graft(envelope.value(), donors, bits));
+            return schema.withParts(value, parts, self);
+        }
+        List<List<@Nullable Object>> grafts = new ArrayList<>();
+        for (Record donor : donors) {
+            List<@Nullable Object> grafted = new ArrayList<>(parts);
+            if (donor.getClass() != target.getClass() && takeFields(RecordType.of(target), donor, grafted) >= 2) {
+                grafts.add(grafted);
+            }
+        }
+        return grafts.isEmpty()
+                ? value
+                : schema.withParts(value, grafts.get((int) Draws.below(bits, grafts.size())), self);
+    }
+
+    /** Gives each field the donor's record of its type, and returns how many have one. */
+    private static int takeFields(RecordType target, Record donor, List<@Nullable Object> values) {
+        int taken = 0;
+        for (Object part : RecordType.of(donor).values(donor)) {
+            int[] positions =
+                    part instanceof Record given ? target.positionsOf(field -> field.accepts(given)) : new int[0];
+            if (positions.length > 0) {
+                values.set(positions[0], part);
+                taken++;
+            }
+        }
+        return taken;
     }
 
     /** Replaces the fields of a value with those of an earlier one: all except its round and its sender, or some of them. */
@@ -35,7 +83,9 @@ record Splicer(MessageSchema schema, int self) {
             Field field = type.fields().get(i);
             Object value = values[i];
             Object old = earlierValues[i];
-            if (value != null && old != null && value.getClass() == old.getClass() && isOf(round, value)) {
+            // a part of the round may also be replaced whole, unless it is the only one that names the round
+            boolean isEntered = (bits & 12) != 0 || MessageRound.holder(parts) != parts;
+            if (value != null && old != null && value.getClass() == old.getClass() && isEntered && isOf(round, value)) {
                 values[i] = splice(value, old, round, bits);
             } else if (isReplaceable(value)
                     && !(MessageRound.isRound(field) && (keepsPosition || !MessageRound.isPosition(field)))

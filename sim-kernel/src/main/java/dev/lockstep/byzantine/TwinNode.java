@@ -162,6 +162,11 @@ final class TwinNode implements NodeWrapper {
         private final TwinStorage storage =
                 new TwinStorage(completion -> send(id(), completion), () -> host().storage());
 
+        private final TamperingStorage watched = new TamperingStorage(value -> {
+            Objects.requireNonNull(second).router.stored(value);
+            return value;
+        });
+
         TwinContext(int twin) {
             this.twin = twin;
         }
@@ -196,7 +201,7 @@ final class TwinNode implements NodeWrapper {
 
         @Override
         public Storage storage() {
-            return twin == FIRST ? host().storage() : storage;
+            return twin == FIRST ? host().storage() : watched.over(storage);
         }
 
         @Override

@@ -19,6 +19,9 @@ interface TwinRouter {
     /** Sends, postpones or discards a message of an instance. */
     void send(NodeContext host, int twin, int to, Message message);
 
+    /** Called with each value that the second instance writes to its storage. */
+    default void stored(Object value) {}
+
     /** Called at the end of each callback. */
     default void flush(NodeContext host) {}
 

@@ -14,11 +14,14 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates runs in which as many replicas as the protocol tolerates equivocate, and the others are partitioned differently in
@@ -27,9 +30,10 @@ import java.util.List;
  */
 public final class EquivocationStrategy implements Strategy {
 
-    /** The length of the fault-injection phase, in longest timeouts. */
+    /** The length of the fault-injection phase, in longest timeouts. A run that also checks liveness has half of it. */
     private static final int TIMEOUTS = 100;
 
+    private static final double HALF = 0.5;
     private static final int RESTARTS = 60;
     private static final int MANY_BEHAVIOURS = 10;
 
@@ -63,38 +67,69 @@ public final class EquivocationStrategy implements Strategy {
 
     private Scenario generate(long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Scenario cluster = clusters.cluster(draw, clusters.smallSize(draw));
+        boolean isSafetyOnly = clusters.checks().mayOmitLiveness() && draw.happens("only safety", HALF);
+        Scenario generated = clusters.cluster(draw, clusters.smallSize(draw));
+        Scenario cluster = isSafetyOnly ? generated : withDatagrams(generated);
         FaultModel model = new FaultModel(cluster);
         FaultCatalog catalog = clusters.catalogs().of(cluster);
-        TimeoutScale scale = TimeoutScale.of(cluster.deployment());
-        FaultTiming times =
-                FaultTiming.of(cluster, model.environment(), scale.longest().multipliedBy(TIMEOUTS));
+        Duration healAt =
+                TimeoutScale.of(cluster.deployment()).longest().multipliedBy(isSafetyOnly ? TIMEOUTS : TIMEOUTS / 2);
+        FaultTiming times = FaultTiming.of(cluster, model.environment(), healAt);
 
-        Ending ending = clusters.checks().mayOmitLiveness() && draw.happens("only safety", 0.8)
-                ? Ending.SAFETY_ONLY
-                : clusters.checks().quietEnding(draw);
+        List<NodeTarget> replicas = new ByzantineFaultGenerator(draw, catalog.deployment()).replicas();
+        int faulty = catalog.deployment().survivedByzantine();
+        List<NodeTarget> correct = replicas.subList(faulty, replicas.size());
+        // once the Byzantine replicas are silent, progress needs every correct one, so none may be stuck
+        Duration silentAt = isSafetyOnly
+                ? null
+                : draw.oneOf(
+                        "silent at",
+                        Arrays.asList(Duration.ZERO, Duration.ZERO, healAt.dividedBy(2), healAt, healAt, null));
+        List<Fault> faults = byzantine(
+                replicas.subList(0, faulty), new Behaviours(catalog.deployment().behaviours()), silentAt);
         // a protocol may rely on in-order links for its liveness, since they retransmit
-        boolean mayDrop = ending == Ending.SAFETY_ONLY || catalog.hasDatagrams();
-        FaultSchedule schedule = FocusGroup.of(draw, cluster)
-                .place(new FaultSchedule(faults(draw, catalog, times, mayDrop), null, List.of(), null));
+        if (isSafetyOnly || catalog.hasDatagrams()) {
+            faults.add(new LinkFault.RoundPartitions(Duration.ZERO, healAt, correct));
+        }
+        faults.addAll(restarts(draw, correct, times));
+        faults.add(new Fault.Heal(healAt));
+
+        FaultSchedule schedule =
+                FocusGroup.of(draw, cluster).place(new FaultSchedule(new FaultPlan(faults), null, List.of(), null));
+        Ending ending = isSafetyOnly ? Ending.SAFETY_ONLY : clusters.checks().quietEnding(draw);
         return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, ending)
                 .scenario((stop, loads) -> List.of(loads.concurrent(Duration.ZERO, stop)), null);
     }
 
-    private static FaultPlan faults(KeyedDraw draw, FaultCatalog catalog, FaultTiming times, boolean mayDrop) {
-        List<NodeTarget> replicas = new ByzantineFaultGenerator(draw, catalog.deployment()).replicas();
-        int faulty = catalog.deployment().survivedByzantine();
-        List<NodeTarget> correct = replicas.subList(faulty, replicas.size());
-        String behaviour = new Behaviours(catalog.deployment().behaviours()).equivocation();
+    private Scenario withDatagrams(Scenario cluster) {
+        boolean mustRetransmit = clusters.pins().fixes("network.ordering")
+                || cluster.network().congestionControl() != null
+                || clusters.catalogs().usesSockets()
+                || Environment.loss(cluster.network()) > 0;
+        return mustRetransmit
+                ? cluster
+                : cluster.toBuilder().network(cluster.network().withDatagrams()).build();
+    }
+
+    private static List<Fault> byzantine(
+            List<NodeTarget> replicas, Behaviours behaviours, @Nullable Duration silentAt) {
         List<Fault> faults = new ArrayList<>();
-        for (NodeTarget replica : replicas.subList(0, faulty)) {
-            faults.add(new NodeFault.Byzantine(replica, Duration.ZERO, null, behaviour, 1, List.of()));
+        for (NodeTarget replica : replicas) {
+            if (!Duration.ZERO.equals(silentAt)) {
+                faults.add(new NodeFault.Byzantine(
+                        replica, Duration.ZERO, silentAt, behaviours.equivocation(), 1, List.of()));
+            }
+            if (silentAt != null) {
+                faults.add(new NodeFault.Byzantine(replica, silentAt, null, "silent", 1, List.of()));
+            }
         }
-        if (mayDrop && draw.happens("round partitions", 0.9)) {
-            faults.add(new LinkFault.RoundPartitions(Duration.ZERO, times.healAt(), correct));
-        }
+        return faults;
+    }
+
+    private static List<Fault> restarts(KeyedDraw draw, List<NodeTarget> correct, FaultTiming times) {
+        List<Fault> faults = new ArrayList<>();
         // one replica that forgets its lock is outvoted by the others that hold it
-        boolean restartsAll = draw.happens("restart all", 0.5);
+        boolean restartsAll = draw.happens("restart all", HALF);
         int restarts = draw.happens("restarts", 0.4) ? RESTARTS / (restartsAll ? 2 : 1) : 0;
         for (int i = 0; i < restarts; i++) {
             Duration at =
@@ -104,7 +139,6 @@ public final class EquivocationStrategy implements Strategy {
                 faults.add(FaultCatalog.crash(replica, at, down, DiskFate.KEEP));
             }
         }
-        faults.add(new Fault.Heal(times.healAt()));
-        return new FaultPlan(faults);
+        return faults;
     }
 }
