@@ -61,7 +61,9 @@ public enum RuntimeFeature {
     /** A guest's JDK hides the machine and its own substitutes, and varies what the JDK leaves unspecified. */
     COMPLETE_JDK(5),
     /** Every Byzantine behaviour obeys the protocol's message schema, and mutations preserve type arguments. */
-    SIGNATURE_RULE(5);
+    SIGNATURE_RULE(5),
+    /** With shuffled ties, a closed loop that starts at time 0 loses no slots. */
+    LOAD_FROM_BOOT(5);
 
     private final int firstRevision;
 

@@ -70,7 +70,9 @@ final class ClosedLoopLoad implements ClientLoad {
                 loop.schedule(host, timeNanos + BACKOFF_NANOS);
             }
             loop.inFlight = 0;
-        } else if (event instanceof NodeLifecycle.Started started && started.restart() && !invoker.routesByKey()) {
+        } else if (event instanceof NodeLifecycle.Started started
+                && (started.restart() || invoker.refillsAtBoot)
+                && !invoker.routesByKey()) {
             loop.fill(host, timeNanos);
         }
     }

@@ -30,6 +30,9 @@ final class Invoker {
     /** Multiplies the rate of open loops. */
     double loadFactor = 1;
 
+    /** Whether a closed loop refills the slots that it could not use before its client booted. */
+    boolean refillsAtBoot;
+
     Invoker(Cluster cluster, int groups, boolean routesByKey) {
         this.routesByKey = routesByKey;
         this.invoked = new long[groups];

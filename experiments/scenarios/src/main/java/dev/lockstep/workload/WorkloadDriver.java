@@ -125,6 +125,12 @@ public final class WorkloadDriver implements Observer, PartitionedObserver {
         return workload instanceof OpenLoop;
     }
 
+    /** Makes up for the first operations of a closed loop if shuffled ties place them before the boot of their client. */
+    @Internal
+    public void refillAtBoot() {
+        invoker.refillsAtBoot = true;
+    }
+
     /** Multiplies the rate of open loops, from each client's next arrival on. */
     @Internal
     public void setLoadFactor(double factor) {

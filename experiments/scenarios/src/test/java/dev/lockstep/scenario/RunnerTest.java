@@ -182,4 +182,13 @@ class RunnerTest {
         ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(result);
         return tree.without(List.of("wallSeconds", "cpuSeconds"));
     }
+
+    @Test
+    void aClosedLoopFromTimeZeroLosesNoSlotWhenTiesAreShuffled() {
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: raft, nodes: 3, clients: 2, shuffleTies: true, duration: 1ms, workload: {closedLoop: {outstanding: 3, start: 0s}}}");
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(Runner.run(scenario, seed).operations().invoked()).isEqualTo(6);
+        }
+    }
 }

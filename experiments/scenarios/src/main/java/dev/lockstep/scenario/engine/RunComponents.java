@@ -134,6 +134,9 @@ final class RunComponents implements CheckedRun {
         this.interceptors = isStepped ? new NodeInterceptors(cluster) : new NodeInterceptors(plan.faults(), cluster);
         this.workload = new WorkloadDriver(
                 scenario.workload(), cluster, scenario.groups(), scenario.routesByKey(), seed, runTime());
+        if (scenario.shuffleTies() && RuntimeFeature.LOAD_FROM_BOOT.isIn(scenario.effectiveRevision())) {
+            workload.refillAtBoot();
+        }
         this.connections = new ConnectionNotifier(GroupIds.of(scenario.groups(), cluster));
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
