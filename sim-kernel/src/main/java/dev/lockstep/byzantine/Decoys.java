@@ -17,7 +17,7 @@ record Decoys(MessageSchema schema, int self, int replicas) {
     /** Returns copies under other names, with the signature of an earlier message, or with an extreme number. */
     List<Message> of(Message original, @Nullable Message earlier, long key) {
         try {
-            List<Message> decoys = switch ((int) Draws.below(key, 3)) {
+            List<Message> decoys = switch ((int) Draws.below(key, 4)) {
                 case 0 -> underOtherNames(original);
                 case 1 -> withSignatureOf(earlier, original);
                 default -> List.of();

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Routes the messages of the twins of an {@link Equivocation} by the partition of their round. */
 final class EquivocationRouter implements TwinRouter {
 
+    private static final int MAX_PROPOSALS = 3;
+
     /** A decision that is made for each phase, with a probability that is chosen for each epoch. */
     private enum Choice {
         /** A peer also receives from the twin on the other side. */
@@ -29,7 +31,7 @@ final class EquivocationRouter implements TwinRouter {
         /** It varies or withholds its vote in a round that it does not lead, so that only the first twin's peers have a quorum. */
         SPOILS_VOTE(0, 0, 0.3, 1, 1),
         /** It sends {@link Decoys} before a message. */
-        SENDS_DECOYS(0, 0, 0, 0.3);
+        SENDS_DECOYS(0, 0, 0.3, 0.6);
 
         @SuppressWarnings("ImmutableEnumChecker") // never modified
         private final double[] probabilities;
@@ -170,14 +172,15 @@ final class EquivocationRouter implements TwinRouter {
         long key = bits(partition.phase());
         ledRounds.add(original, true);
         if (variants != null && variants.isComposite(original)) {
-            List<Message> versions =
-                    happens(Choice.VARIES_PROPOSAL, type, partition) ? variants.of(original, key) : new ArrayList<>();
+            List<Message> versions = happens(Choice.VARIES_PROPOSAL, type, partition)
+                    ? variants.of(original, key, MAX_PROPOSALS)
+                    : new ArrayList<>();
             if (versions.isEmpty() || key < 0) {
                 versions.add(original);
             }
             return versions;
         } else if (happens(Choice.SPOILS_VOTE, type, partition) && !ledRounds.contains(original)) {
-            return variants == null ? List.of() : variants.of(original, key);
+            return variants == null ? List.of() : variants.of(original, key, 1);
         }
         return List.of(original);
     }

@@ -47,10 +47,10 @@ final class Variants {
         corpus.received(message, isFromReplica);
     }
 
-    /** Returns up to four variants, of which a receiver acts on the first that is valid. */
-    List<Message> of(Message original, long key) {
+    /** Returns up to {@code limit} variants, of which a receiver acts on the first that is valid. */
+    List<Message> of(Message original, long key, int limit) {
         List<Message> variants = new ArrayList<>();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < ATTEMPTS && variants.size() < limit; attempt++) {
             Message variant = variant(original, Mix.key(key, attempt, 0, 0, 0));
             if (variant != null && !variants.contains(variant)) {
                 variants.add(variant);

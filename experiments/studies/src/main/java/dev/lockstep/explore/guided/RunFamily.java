@@ -13,8 +13,8 @@ public enum RunFamily {
 
     /** Runs whose faults are paced by the progress of the cluster. */
     ROUNDS(3),
-    /** Runs with equivocation, and partitions that change with each round. They earn no yield, and get more than half of the budget. */
-    EQUIVOCATION(15);
+    /** Runs with equivocation, and partitions that change with each round. They earn no yield, and get about 70 % of the budget. */
+    EQUIVOCATION(25);
 
     /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
     final double priority;
