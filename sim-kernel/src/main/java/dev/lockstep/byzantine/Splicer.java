@@ -84,7 +84,7 @@ record Splicer(MessageSchema schema, int self) {
             Object value = values[i];
             Object old = earlierValues[i];
             // a part of the round may also be replaced whole, unless it is the only one that names the round
-            boolean isEntered = (bits & 12) != 0 || MessageRound.holder(parts) != parts;
+            boolean isEntered = (bits & 12) != 0 || !parts.equals(MessageRound.holder(parts));
             if (value != null && old != null && value.getClass() == old.getClass() && isEntered && isOf(round, value)) {
                 values[i] = splice(value, old, round, bits);
             } else if (isReplaceable(value)
