@@ -751,6 +751,9 @@
                 <exclude>dev/lockstep/realtime/**</exclude>
                 <exclude>dev/lockstep/hosting/**</exclude>
                 <exclude>dev/lockstep/data/**</exclude>
+                <!-- They walk object graphs: fields sorted by name, and identity only to skip what was visited. -->
+                <exclude>dev/lockstep/byzantine/Parts*</exclude>
+                <exclude>dev/lockstep/byzantine/SeenSignatures*</exclude>
               </excludes>
             </configuration>
           </execution>

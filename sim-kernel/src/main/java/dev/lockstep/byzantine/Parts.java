@@ -6,12 +6,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Lists the objects to which an object refers, whether or not mutation could rebuild it. Their order is unspecified. */
+/** Lists the objects to which an object refers, whether or not mutation could rebuild it. */
 final class Parts {
 
     /** The fields of a class that can refer to objects. Those of the JDK are inaccessible. */
@@ -29,6 +30,7 @@ final class Parts {
                     }
                 }
             }
+            fields.sort(Comparator.comparing(Field::getName));
             return fields;
         }
     };
