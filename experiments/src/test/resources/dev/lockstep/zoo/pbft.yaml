@@ -45,7 +45,7 @@ mutants:
     known: klaytn/klaytn issue 1403
     edits:
       - in: pbft/Quorums
-        replace: return (replicas + faulty() + 2) / 2;
+        replace: return QuorumSizes.quorum(replicas, faulty);
         by: return 2 * faulty() + 1;
   - name: prepares-of-anything
     fault: counts prepares of other batches

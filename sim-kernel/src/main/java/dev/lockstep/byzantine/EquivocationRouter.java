@@ -28,8 +28,6 @@ final class EquivocationRouter implements TwinRouter {
         RECEIVES_ACROSS(0, 0, 0.5, 1),
         /** The second twin sends variants of a message with much content, such as a proposal. Decided for each type, like the rest. */
         VARIES_PROPOSAL(0, 0.5, 1, 1),
-        /** It varies or withholds its vote in a round that it does not lead, so that only the first twin's peers have a quorum. */
-        SPOILS_VOTE(0, 0, 0.3, 1, 1),
         /** It sends {@link Decoys} before a message. */
         SENDS_DECOYS(0, 0, 0.3, 0.6);
 
@@ -52,7 +50,7 @@ final class EquivocationRouter implements TwinRouter {
     /** The messages that follow those of the other twin. */
     private final List<Outgoing> postponed = new ArrayList<>();
 
-    private final LedRounds ledRounds = new LedRounds();
+    private final SpoiledVotes spoiledVotes = new SpoiledVotes();
     private long callbacks;
 
     EquivocationRouter(Misbehaviour fault, Compromises compromises, @Nullable Variants variants) {
@@ -93,7 +91,7 @@ final class EquivocationRouter implements TwinRouter {
             variants.received(message, cluster.isReplica(from));
         }
         if (cluster.isReplica(from)) {
-            ledRounds.add(message, false);
+            spoiledVotes.observe(message, false);
         }
     }
 
@@ -170,7 +168,7 @@ final class EquivocationRouter implements TwinRouter {
     private List<Message> versions(Message original, Partition partition) {
         long type = ContentHash.hash(original.kindName());
         long key = bits(partition.phase());
-        ledRounds.add(original, true);
+        spoiledVotes.observe(original, true);
         if (variants != null && variants.isComposite(original)) {
             List<Message> versions = happens(Choice.VARIES_PROPOSAL, type, partition)
                     ? variants.of(original, key, MAX_PROPOSALS)
@@ -179,7 +177,7 @@ final class EquivocationRouter implements TwinRouter {
                 versions.add(original);
             }
             return versions;
-        } else if (happens(Choice.SPOILS_VOTE, type, partition) && !ledRounds.contains(original)) {
+        } else if (spoiledVotes.includes(original, bits(partition.epoch()))) {
             return variants == null ? List.of() : variants.of(original, key, 1);
         }
         return List.of(original);

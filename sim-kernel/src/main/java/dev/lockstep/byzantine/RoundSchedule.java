@@ -25,7 +25,9 @@ public final class RoundSchedule {
     private static final Shape[] SHAPES = {
         Shape.SIDES_BY_ROUND, Shape.SIDES_BY_PHASE, Shape.SIDES_BY_EPOCH, Shape.MUTED, Shape.MUTED, Shape.MUTED
     };
-    private static final double MUTED_NODES = 0.3;
+    /** This leaves the others exactly a quorum in the smallest cluster, and at least one in most larger ones. */
+    private static final int MUTED_ONE_IN = 4;
+
     private static final double LOSING_LINKS = 0.3;
     private static final double LEAKING_LINKS = 0.1;
 
@@ -99,7 +101,7 @@ public final class RoundSchedule {
 
         private boolean isMuted(int node, int twin) {
             return twin == NO_TWIN
-                    ? Draws.happens(Mix.key(epoch, node, 0, 0, 0), MUTED_NODES)
+                    ? node % MUTED_ONE_IN == Draws.below(Mix.mix64(epoch), MUTED_ONE_IN)
                     : twin == TwinRouter.FIRST;
         }
 

@@ -77,8 +77,8 @@ record Splicer(MessageSchema schema, int self) {
         RecordType type = RecordType.of(parts);
         @Nullable Object[] values = type.values(parts);
         @Nullable Object[] earlierValues = type.values(earlierParts);
-        boolean takesAll = (bits & 1) == 0;
-        boolean keepsPosition = (bits & 2) == 0;
+        boolean takesAll = (bits & 0x30) != 0;
+        boolean keepsPosition = (bits & 3) != 0;
         for (int i = 0; i < values.length; i++) {
             Field field = type.fields().get(i);
             Object value = values[i];

@@ -62,11 +62,9 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "overrides.options",
                     "overrides.from",
                     "overrides.live"),
-            of(
-                    ANY,
-                    "would forge signed values in protocols that do not model signatures",
-                    "faults.byzantine.behaviour=forged-values"),
+            of(ANY, "generated only in short runs", "faults.byzantine.behaviour=forged-values"),
             of(ANY, "generated only for nodes that have threads", "faults.slowThreads"),
+            of(ANY, "generated only in short runs and in those with equivocation", "faults.roundPartitions"),
             of(ANY, "generated only for protocols that use sockets", "faults.kill", "faults.resetConnection"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
             of(
