@@ -23,7 +23,7 @@ final class EquivocationRouter implements TwinRouter {
     /** A decision that is made for each phase, with a probability that is chosen for each epoch. */
     private enum Choice {
         /** A peer also receives from the twin on the other side. */
-        SENDS_ACROSS(0, 0, 0.5, 1),
+        SENDS_ACROSS(0, 0, 0, 0, 0.5, 1),
         /** A twin also receives from the peers on the other side. */
         RECEIVES_ACROSS(0, 0, 0.5, 1),
         /** The second twin sends variants of a message with much content, such as a proposal. Decided for each type, like the rest. */

@@ -21,15 +21,16 @@ public final class RoundSchedule {
     static final int NO_TWIN = -1;
 
     private static final long PURPOSE = ContentHash.hash("round-schedule");
-    private static final int SLOTS_PER_EPOCH = 6;
-    private static final Shape[] SHAPES = {
-        Shape.SIDES_BY_ROUND, Shape.SIDES_BY_PHASE, Shape.SIDES_BY_EPOCH, Shape.MUTED, Shape.MUTED, Shape.MUTED
-    };
+    private static final int SLOTS_PER_EPOCH = 10;
+    /** Each shape with sides has one in this many epochs, and the rest are muted. */
+    private static final int SIDES_ONE_IN = 9;
+
+    private static final Shape[] SHAPES = Shape.values();
     /** This leaves the others exactly a quorum in the smallest cluster, and at least one in most larger ones. */
     private static final int MUTED_ONE_IN = 4;
 
-    private static final double LOSING_LINKS = 0.3;
-    private static final double LEAKING_LINKS = 0.1;
+    private static final double LOSING_LINKS = 0.2;
+    private static final double LEAKING_LINKS = 0.05;
 
     private final long seed;
     private final long slotNanos;
@@ -83,7 +84,7 @@ public final class RoundSchedule {
         }
 
         boolean connects(int from, int fromTwin, int to, int toTwin) {
-            return switch (SHAPES[(int) Draws.below(epoch, SHAPES.length)]) {
+            return switch (SHAPES[(int) Math.min(Draws.below(epoch, SIDES_ONE_IN), Shape.MUTED.ordinal())]) {
                 case SIDES_BY_ROUND -> side(round, from, fromTwin) == side(round, to, toTwin);
                 case SIDES_BY_PHASE -> side(phase, from, fromTwin) == side(phase, to, toTwin);
                 case SIDES_BY_EPOCH -> side(epoch, from, fromTwin) == side(epoch, to, toTwin);

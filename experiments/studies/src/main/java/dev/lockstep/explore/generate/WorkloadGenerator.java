@@ -114,11 +114,14 @@ final class WorkloadGenerator {
         return new ClosedLoop(1, Duration.ofMillis((long) (1_000 * cluster.clients() / rate)), start, stop, mix);
     }
 
-    /** Returns a closed loop of a few concurrent operations per timeout, which leaves no backlog however long they stall. */
+    /** Returns a closed loop of a few concurrent operations, which leaves no backlog however long they stall. Most are slow, since a round without faults shows little. */
     Workload concurrent(Duration start, Duration stop) {
         int outstanding = Math.max(1, MAX_OUTSTANDING / 2 * cluster.groups() / Math.max(1, cluster.clients()));
         Duration affordable = Duration.ofMillis((long) (1_000 * outstanding * cluster.clients() / maxRate(stop)));
-        Duration think = times.scale().sample(draw, "concurrent think time", 0.5, 1);
+        Duration think = times.scale()
+                .longest()
+                .multipliedBy(draw.oneOf("concurrent think time", List.of(1, 4, 12, 12)))
+                .dividedBy(4);
         return new ClosedLoop(outstanding, Comparators.max(think, affordable), start, stop, mix(3, 0.5, 20));
     }
 
