@@ -329,7 +329,7 @@ final class DataFlowText {
                 log.sentBy(event.event()).stream()
                         .filter(send -> !formatter.deviations().marks(send).isEmpty())
                         .toList(),
-                send -> send.hash)) {
+                send -> List.of(send.hash, send.remarks()))) {
             if (copies.stream()
                     .anyMatch(copy -> copy.kind == DeviationLog.Kind.WITHHELD
                             || shown.stream().anyMatch(step -> step.event() == copy.delivery))) {

@@ -115,11 +115,16 @@ public final class DeviationLog implements DeviationListener {
             return Math.max(0, twin);
         }
 
+        /** Returns what its envelopes say, such as who signed it. */
+        String remarks() {
+            return ContentText.remarks(message);
+        }
+
         boolean is(int receiver, Message other) {
             return to == receiver
                     && kind != Kind.WITHHELD
                     && hash == hashOf(other)
-                    && ContentText.remarks(message).equals(ContentText.remarks(other));
+                    && remarks().equals(ContentText.remarks(other));
         }
     }
 

@@ -128,7 +128,8 @@ final class DeviationText {
         Collection<List<Send>> versions = grouped(conflicts(send), other -> other.hash);
         versions.stream().limit(MAX_VERSIONS).forEach(copies -> {
             Send other = copies.get(0);
-            String route = " to " + receivers(copies) + " at #" + other.event + parenthesized(twin(other));
+            String route = (other.event > send.event ? " later to " : " to ") + receivers(copies) + " at #"
+                    + other.event + parenthesized(twin(other));
             if (other.message.equals(original)) {
                 lines.add("conflicts with the original, sent" + route);
             } else {
@@ -153,7 +154,8 @@ final class DeviationText {
 
     /** Describes messages of one event, each followed by its comparisons. */
     List<String> sent(List<Send> sends) {
-        Collection<List<Send>> messages = grouped(sends, send -> List.of(send.hash, send.kind, send.twin));
+        Collection<List<Send>> messages =
+                grouped(sends, send -> List.of(send.hash, send.remarks(), send.kind, send.twin));
         List<String> lines = new ArrayList<>();
         messages.stream().limit(MAX_MESSAGES).forEach(copies -> {
             Send first = copies.get(0);

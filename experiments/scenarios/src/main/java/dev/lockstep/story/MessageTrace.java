@@ -62,7 +62,8 @@ final class MessageTrace {
                 inPast.add(send);
             }
         }
-        this.deviations = DeviationText.grouped(inPast, send -> List.of(send.from, send.hash, send.kind));
+        this.deviations =
+                DeviationText.grouped(inPast, send -> List.of(send.from, send.hash, send.remarks(), send.kind));
     }
 
     /**

@@ -71,7 +71,9 @@ public final class Recording {
     private final Supplier<Optional<ByteTrace>> bytes = Suppliers.memoize(this::followBytes);
     private final Supplier<Optional<DataTimeline>> timeline = Suppliers.memoize(this::findTimeline);
     private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
-    private final Digests digests = Digests.of(() -> Lists.transform(graph().dispatches(), Dispatch::content));
+    private final Digests digests = Digests.of(() -> Iterables.concat(
+            Lists.transform(graph().dispatches(), Dispatch::content),
+            Lists.transform(graph().observed(), ObservedEvent::payload)));
     private final EventFormatter formatter;
     private int diagramLogLines = DIAGRAM_LOG_LINES;
 

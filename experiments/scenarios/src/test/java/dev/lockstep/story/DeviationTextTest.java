@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.KeyField;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.RecordMessage;
@@ -34,6 +35,13 @@ class DeviationTextTest {
     private record Proposal(String text, @KeyField long round, Justify justify) implements RecordMessage {}
 
     private record Ping(int value) implements RecordMessage {}
+
+    private record Claimed(Message value, int signer) implements Envelope, RecordMessage {
+        @Override
+        public String remark() {
+            return "signed by " + signer;
+        }
+    }
 
     @BeforeEach
     void compromiseNodeZero() {
@@ -68,6 +76,14 @@ class DeviationTextTest {
         log.altered(0, "replay", 2, new Ping(1), List.of(new Ping(1), new Ping(0)));
 
         assertThat(marks()).containsExactly("withheld", "injected");
+    }
+
+    @Test
+    void messagesThatDifferOnlyInTheirSignersAreShownSeparately() {
+        log.altered(0, "structural", 1, null, List.of(new Claimed(new Ping(1), 1), new Claimed(new Ping(1), -1)));
+
+        assertThat(text.sent(log.sentBy(1)))
+                .contains("sends Ping[value=1] signed by 1 to node 1", "sends Ping[value=1] signed by -1 to node 1");
     }
 
     @Test

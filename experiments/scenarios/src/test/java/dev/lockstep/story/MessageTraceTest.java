@@ -3,10 +3,13 @@ package dev.lockstep.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.debug.Debugger;
+import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TwoLiars;
+import dev.lockstep.story.EventGraph.Transmission;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MessageTraceTest {
@@ -14,6 +17,8 @@ class MessageTraceTest {
     private static final Scenario TWINS = TwoLiars.scenario();
     private static final Recording RECORDING =
             Recording.of(TWINS, 1, null, Recording.USUAL_EVENTS, ProgressListener.NONE);
+
+    private record Vote(long round, int value) implements RecordMessage {}
 
     @Test
     void recordingDeviationsDoesNotChangeTheFingerprint() {
@@ -36,6 +41,17 @@ class MessageTraceTest {
                 .containsPattern("node 2 commits after handling Commit\\[.* from Byzantine node 0")
                 .containsPattern("node 3 commits after handling Commit\\[.* from Byzantine node 0")
                 .doesNotContain("after a different");
+    }
+
+    @Test
+    void aSecondVoteOfACorrectNodeInARoundIsPointedOut() {
+        Transmission first = new Transmission(1, 2, 3, new Vote(0, 7), 0, 0, null);
+        Transmission second = new Transmission(2, 2, 3, new Vote(0, 8), 0, 0, null);
+        Transmission nextRound = new Transmission(3, 2, 3, new Vote(1, 9), 0, 0, null);
+        RoundText text = new RoundText(RECORDING, List.of(first, second, nextRound));
+
+        assertThat(text.statement(List.of(second))).startsWith("node 2 (after a different Vote in this round, at #1)");
+        assertThat(text.statement(List.of(nextRound))).doesNotContain("after a different");
     }
 
     @Test
