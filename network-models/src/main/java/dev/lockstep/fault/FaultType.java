@@ -67,9 +67,9 @@ public enum FaultType {
     ISOLATE(new LinkHandlers.Isolate(), CUTS, LINKS, UP, End.WINDOW, NONE, MUTATED, PROCESSES),
     ONE_WAY(new LinkHandlers.OneWay(), CUTS, LINKS, UP, End.WINDOW, NONE, MUTATED, PROCESSES),
     DEGRADE(new LinkHandlers.Degrade(), DEGRADATION, LINKS, UP, End.WINDOW, NONE, MUTATED, PROCESSES),
-    DROP_MESSAGES(new LinkHandlers.DropMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
-    DELAY_MESSAGES(new LinkHandlers.DelayMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
-    ROUND_PARTITIONS(new LinkHandlers.RoundPartitions(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
+    DROP_MESSAGES(new FilterHandlers.DropMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
+    DELAY_MESSAGES(new FilterHandlers.DelayMessages(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
+    ROUND_PARTITIONS(new FilterHandlers.RoundPartitions(), FILTERS, LINKS, UP, End.WINDOW, NONE, MUTATED, THREADS),
     TRIGGER(new TriggerHandler(), OTHER, PLAN, UP, End.WINDOW, NONE, MUTATED, SIMULATOR),
     HEAL(new HealHandler(), OTHER, PLAN, UP, End.INSTANT, NONE, GENERATED, PROCESSES),
     ROLLING_RESTART(new HealthGatedRestart.Handler(), OTHER, PLAN, UP, End.WINDOW, NONE, NEVER, PROCESSES);
