@@ -85,8 +85,14 @@ final class CallbackWatchdog implements AutoCloseable {
     private final Map<Long, Long> workerCpuNanos = new TreeMap<>();
 
     private int attempts;
-    /** The stack frames that were common to all samples of the current callback, outermost first. */
+    /**
+     * The stack frames that were common to the samples of the current callback, outermost first. Only the second half of
+     * the budget counts, because earlier samples may show the way to the place where the callback hangs.
+     */
     private @Nullable List<StackTraceElement> commonFrames;
+
+    /** Whether the callback had used half of its budget at the last sample. */
+    private boolean isSettled;
 
     private volatile @Nullable InvariantViolation violation;
 
@@ -190,6 +196,7 @@ final class CallbackWatchdog implements AutoCloseable {
             delegatedNanos = 0;
             workerCpuNanos.clear();
             commonFrames = null;
+            isSettled = false;
         } else {
             List<StackTraceElement> frames = outermostFirst(thread.getStackTrace());
             Thread worker =
@@ -198,8 +205,6 @@ final class CallbackWatchdog implements AutoCloseable {
                 chargeFor(worker);
                 frames.addAll(outermostFirst(worker.getStackTrace()));
             }
-            List<StackTraceElement> before = commonFrames == null ? frames : commonFrames;
-            commonFrames = commonPrefix(before, frames);
             // a thread that waits for input is runnable, in a native method
             boolean awaitsInput = cpuNow == polledCpuNanos
                     && !frames.isEmpty()
@@ -208,7 +213,10 @@ final class CallbackWatchdog implements AutoCloseable {
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
             long blockedNanos = mayBeSuspended.getAsBoolean() ? 0 : waitedNanos;
-            if (cpuNow - cpuNanos + blockedNanos + delegatedNanos >= budgetNanos) {
+            long usedNanos = cpuNow - cpuNanos + blockedNanos + delegatedNanos;
+            commonFrames = commonFrames == null || !isSettled ? frames : commonPrefix(commonFrames, frames);
+            isSettled = usedNanos >= budgetNanos / 2;
+            if (usedNanos >= budgetNanos) {
                 abort(now, commonFrames);
             }
         }
