@@ -677,7 +677,7 @@
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
           <locale>en</locale>
-          <bottom>Only the types listed in docs/api.md, their nested types and the types in their signatures are supported. Licensed under the Apache License, Version 2.0.</bottom>
+          <bottom>Only the types listed in docs/reference/api.md, their nested types and the types in their signatures are supported. Licensed under the Apache License, Version 2.0.</bottom>
           <use>false</use>
           <detectJavaApiLink>false</detectJavaApiLink>
           <detectOfflineLinks>false</detectOfflineLinks>

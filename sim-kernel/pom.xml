@@ -52,7 +52,7 @@
 
   <profiles>
     <profile>
-      <!-- Benchmarks the event queues against alternatives. See docs/performance.md for the command. -->
+      <!-- Benchmarks the event queues against alternatives. See docs/evidence/performance.md for the command. -->
       <id>bench</id>
       <properties>
         <bench.workloads/>

@@ -1,4 +1,4 @@
-# Mutual TLS: SSLSocket between the servers, and Netty's SSLEngine for clients. Lockstep's docs/tls.md creates the key.
+# Mutual TLS: SSLSocket between the servers, and Netty's SSLEngine for clients. Lockstep's docs/reference/tls.md creates the key.
 name: zookeeper-tls
 protocol: server
 nodes: 3

@@ -3,7 +3,7 @@
 
 Each cell has two anonymous network namespaces, whose only links are tun devices. This process relays packets between
 them, with a constant delay and independent loss in both directions. The namespaces end with the process.
-Needs root and iproute2. docs/validation-tcp.md describes the method.
+Needs root and iproute2. docs/evidence/validation-tcp.md describes the method.
 """
 import argparse
 import collections

@@ -24,7 +24,7 @@ import java.util.List;
  * all extensions together get the same stalls and seeds.
  *
  * <p>What to expect: most false positives occur at the stalled members, which do not process refutations in time.
- * Dynamic suspicion removes nearly all of them. {@code docs/validation-gossip.md} discusses the differences from the
+ * Dynamic suspicion removes nearly all of them. {@code docs/evidence/validation-gossip.md} discusses the differences from the
  * published values.
  */
 public final class GossipLifeguard implements CatalogEntry {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DocumentedFailuresTest {
 
     private static final Page README = Page.read(Path.of("../README.md"));
-    private static final Page TUTORIAL = Page.read(Path.of("../docs/tutorial.md"));
+    private static final Page TUTORIAL = Page.read(Path.of("../docs/guide/tutorial.md"));
     private static final int FAILING_SEED = 81;
     private static final int TRIALS = 100;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JavaSamplesTest {
 
-    private static final Page EXPERIMENTS = Page.read(Path.of("../docs/experiments-in-java.md"));
+    private static final Page EXPERIMENTS = Page.read(Path.of("../docs/reference/experiments-in-java.md"));
     private static final Pattern HEAVY = Pattern.compile("experiments/((lab|real)/)?target/|duckdb|netty|kryo|picocli");
     private static final String IMPORTS = Stream.concat(
                     Stream.of(
@@ -71,7 +71,7 @@ class JavaSamplesTest {
 
     @Test
     void theJavaScenarioEqualsTheYamlScenario() throws Exception {
-        Page page = Page.read(Path.of("../docs/scenarios.md"));
+        Page page = Page.read(Path.of("../docs/reference/scenarios.md"));
 
         assertThat(run(inMain(blocks(page, "java").get(0) + "System.out.print(scenario.toYaml());")))
                 .isEqualTo(Scenario.fromYaml(blocks(page, "yaml").get(0)).toYaml());

@@ -40,7 +40,7 @@ class ManualLinksTest {
     @ParameterizedTest
     @EnumSource(FaultType.class)
     void theTableOfFaultsHasARowForEachKind(FaultType type) {
-        assertThat(Page.all().get(0).file().resolveSibling("docs/faults.md"))
+        assertThat(Page.all().get(0).file().resolveSibling("docs/reference/faults.md"))
                 .content(UTF_8)
                 .contains("\n| `" + type.key() + ": {");
     }
@@ -52,7 +52,7 @@ class ManualLinksTest {
                 .map(method -> "`" + method.getName() + "`")
                 .toList();
 
-        assertThat(Page.all().get(0).file().resolveSibling("docs/scenarios.md"))
+        assertThat(Page.all().get(0).file().resolveSibling("docs/reference/scenarios.md"))
                 .content(UTF_8)
                 .contains(names);
     }

@@ -24,7 +24,7 @@ record Page(Path file, List<String> lines) {
 
     /** The README and the pages of the manual. */
     static List<Page> all() {
-        try (Stream<Path> manual = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> manual = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
                             Stream.of(ROOT.resolve("README.md")),
                             manual.filter(file -> file.toString().endsWith(".md"))

@@ -34,7 +34,7 @@ class ReferencePagesTest {
                 .map(method -> method.getName() + "/" + method.getParameterCount())
                 .toList();
 
-        Stream<String> documented = page("protocol-reference.md").prose().stream()
+        Stream<String> documented = page("protocol-interface.md").prose().stream()
                 .takeWhile(line -> !line.equals("## Nodes"))
                 .flatMap(line -> METHOD_ROW.matcher(line).results())
                 .map(row -> row.group(1) + "/"
@@ -84,6 +84,6 @@ class ReferencePagesTest {
     }
 
     private static Page page(String file) {
-        return Page.read(Path.of("..", "docs", file));
+        return Page.read(Path.of("..", "docs", "reference", file));
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The top-level types that users may rely on: those that {@code docs/api.md} names, and those in their signatures. */
+/** The top-level types that users may rely on: those that {@code docs/reference/api.md} names, and those in their signatures. */
 public final class SupportedApi {
 
     private static final Pattern ROW = Pattern.compile("\\| `([a-z.]+)` \\| (`[A-Z].*) \\|");
@@ -36,7 +36,7 @@ public final class SupportedApi {
     /** The types that the page names. */
     static List<String> named() {
         try {
-            return ROW.matcher(Files.readString(Path.of("..", "docs", "api.md")))
+            return ROW.matcher(Files.readString(Path.of("..", "docs", "reference", "api.md")))
                     .results()
                     .flatMap(row -> SIMPLE_NAME
                             .matcher(row.group(2))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class MetricsPageTest {
 
-    private static final Path PAGE = Path.of("../docs/metrics.md");
+    private static final Path PAGE = Path.of("../docs/reference/metrics.md");
     private static final String MARKER = "<!-- Generated from the registry by MetricsPageTest. -->\n";
 
     @Test
@@ -27,7 +27,8 @@ class MetricsPageTest {
         Path current = Files.writeString(Path.of("target/metrics.md"), expected);
 
         assertThat(page)
-                .withFailMessage("docs/metrics.md is out of date: replace it with %s", current.toAbsolutePath())
+                .withFailMessage(
+                        "docs/reference/metrics.md is out of date: replace it with %s", current.toAbsolutePath())
                 .isEqualTo(expected);
         assertThat(page).contains("## Protocol raft").doesNotContain("| unknown |");
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command that measures incidents; see docs/validation-etcd-incidents.md. */
+/** The command that measures incidents; see docs/evidence/validation-etcd-incidents.md. */
 @Command(
         name = "incident",
         description = "Puts real etcd clusters through an incident, and prints the result beside the prediction.",

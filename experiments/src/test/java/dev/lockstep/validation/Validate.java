@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The command line of the validation harness; see docs/validation-etcd-serf.md. */
+/** The command line of the validation harness; see docs/evidence/validation-etcd-serf.md. */
 @Command(
         name = "Validate",
         description = "Measures a real etcd or Serf cluster on loopback, and prints it beside Lockstep's prediction.",

@@ -160,7 +160,7 @@ class CongestionControlTest {
         return link.network.tcpRateExcess();
     }
 
-    /** Prints the rows of docs/validation-tcp.md. */
+    /** Prints the rows of docs/evidence/validation-tcp.md. */
     @ParameterizedTest
     @CsvFileSource(
             resources = {"linux-tcp-first.csv", "linux-tcp-second.csv"},

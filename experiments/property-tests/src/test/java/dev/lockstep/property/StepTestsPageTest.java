@@ -70,7 +70,7 @@ class StepTestsPageTest {
     @Test
     void everySampleOfThePageIsInThisClass() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/lockstep/property/StepTestsPageTest.java"));
-        String page = Files.readString(Path.of("../../docs/step-tests.md"));
+        String page = Files.readString(Path.of("../../docs/reference/step-tests.md"));
         assertThat(Pattern.compile("(?s)```java(.*?)```").matcher(page).results())
                 .isNotEmpty()
                 .allSatisfy(sample -> assertThat(source).containsIgnoringWhitespaces(sample.group(1)));

@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client-observed availability, for any protocol and host. The definitions are in {@code docs/availability.md}.
+ * Client-observed availability, for any protocol and host. The definitions are in {@code docs/reference/availability.md}.
  * {@link RequestAvailability} counts the requests, and this class tracks the {@link Waiter waits} of clients and
  * groups. An <em>outage</em> is a wait of a group that exceeds the {@link OutageThreshold}.
  */

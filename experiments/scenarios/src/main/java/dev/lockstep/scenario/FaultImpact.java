@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault a one-line description of the fault, as in {@link FaultWindow}
  * @param outageSeconds the longest outage that was in progress between the start of this fault and the start of the
  *     next; 0 if there was none. It is measured from the start of the fault at the earliest, to the end of the outage.
- *     {@code docs/availability.md} defines an outage, and which ones begin too long after the fault to count
+ *     {@code docs/reference/availability.md} defines an outage, and which ones begin too long after the fault to count
  * @param recoverySeconds the time from the start of the fault until throughput returned to 80 % of its level in the
  *     preceding ten seconds, and at least until the first success after the outage; null if throughput did not recover,
  *     or if that cannot be determined

@@ -136,7 +136,7 @@ final class NodeLauncher {
     private static void require(String option, String value, String meaning) {
         if (value.isBlank()) {
             throw new UnsupportedGuestException("options." + option + " is missing: protocol server needs " + meaning
-                    + "; see docs/whole-servers.md");
+                    + "; see docs/reference/whole-servers.md");
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of the protocol {@code server}. The page docs/whole-servers.md describes them.
+ * The options of the protocol {@code server}. The page docs/reference/whole-servers.md describes them.
  *
  * @param jars the class path of servers and clients: jars, directories, globs and Maven coordinates
  * @param variables the values of the user's own placeholders

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnavailableAttacks {
 
     /** The end of each line. */
-    public static final String MANUAL = " (docs/your-own-bft-protocol.md)";
+    public static final String MANUAL = " (docs/reference/bft-protocols.md)";
 
     private final Scenario scenario;
     private final Protocol<?> protocol;

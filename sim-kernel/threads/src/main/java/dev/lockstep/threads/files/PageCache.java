@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which changes of a machine's files are durable. A change moves to the {@link DurableLog} when a sync covers
- * it, when a durable change depends on it, or when it is old enough for background writeback. docs/disk-faults.md
+ * it, when a durable change depends on it, or when it is old enough for background writeback. docs/reference/disk-faults.md
  * states the rules.
  *
  * <p>Invariant: the durable metadata changes of each inode, and its durable writes, are a prefix of those written. Each
