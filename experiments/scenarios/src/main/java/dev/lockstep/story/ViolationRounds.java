@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
+import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
@@ -36,8 +37,13 @@ final class ViolationRounds {
     ViolationRounds(Recording recording) {
         this.recording = recording;
         this.values = new TracedValues(recording);
+        // other protocols also report hashes of their entries
         this.isBftFailure = recording.violation() != null
-                && (!recording.recorder().deviations().periods().isEmpty() || values.hasBlocks());
+                && (!recording.recorder().deviations().periods().isEmpty()
+                        || (values.hasBlocks()
+                                && ClusterSizes.of(recording.scenario())
+                                        .smallestByzantine()
+                                        .isPresent()));
         if (isBftFailure) {
             scan();
             decisions().forEach(decision -> addRoundsBefore(decision.event()));

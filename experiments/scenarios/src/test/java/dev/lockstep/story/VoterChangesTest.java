@@ -37,6 +37,19 @@ class VoterChangesTest {
                         "node 4 adds node 1 to the voters and uses configuration {0, 1, 2, 3, 4}");
     }
 
+    @Test
+    void aTraceOfRaftOmitsTheRoundsOfMessagesThatBftProtocolsGet() {
+        Story story = Recording.of(
+                        Scenario.fromYaml(TWO_LEADERS.formatted(4)),
+                        232,
+                        null,
+                        Recording.USUAL_EVENTS,
+                        ProgressListener.NONE)
+                .story(Story.USUAL_SENTENCES);
+
+        assertThat(story.text()).doesNotContain("commits after handling", "sends AppendEntries[");
+    }
+
     private static List<String> changes(String yaml, long seed) {
         return Recording.of(Scenario.fromYaml(yaml), seed, null, 1_000, ProgressListener.NONE)
                 .story(Story.USUAL_SENTENCES)
