@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Mutates one message: follows a random path into it, edits the part at the end, and rebuilds the records along the path. Every record
  * is built by {@link MessageSchema#rebuild}. A method that cannot change a part returns the same object.
+ *
+ * <p>Elements of a collection are removed, repeated, swapped or inserted. A nested object is replaced with one of its
+ * type from another message, or removed if it is nullable. A scalar takes the value of a field of the same name, or a
+ * neighbouring value, in one place or throughout the message.
  */
 final class Mutator {
 
