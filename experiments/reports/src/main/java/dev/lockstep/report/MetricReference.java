@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class MetricReference {
 
     /** Metrics that belong together: those of a protocol, or those of one part of Lockstep. */
-    private record Scope(String name, String title, List<Metric> metrics, List<Metric> perGroup) {
+    record Scope(String name, String title, List<Metric> metrics, List<Metric> perGroup) {
         @Nullable
         String groups(Metric metric) {
             return perGroup.contains(metric) ? word(metric.aggregation()) : null;
@@ -59,7 +58,7 @@ public final class MetricReference {
                 String groups = scope.groups(metric);
                 printWrapped(
                         out,
-                        "  " + names(metric, ", ") + "   unit: " + word(metric.unit()) + "; better: "
+                        "  " + names(metric) + "   unit: " + word(metric.unit()) + "; better: "
                                 + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups));
                 printWrapped(
                         out,
@@ -97,33 +96,14 @@ public final class MetricReference {
         return json;
     }
 
-    /** Returns a Markdown section with a table for each scope. */
-    String toMarkdown() {
-        StringBuilder page = new StringBuilder();
-        for (Scope scope : scopes) {
-            boolean hasGroups = !scope.perGroup().isEmpty();
-            page.append("\n## " + scope.title() + "\n\n| name | unit | better | definition | absent when |")
-                    .append(hasGroups ? " groups |\n|---" : "\n")
-                    .append("|---|---|---|---|---|\n");
-            for (Metric metric : scope.metrics()) {
-                List<String> cells = new ArrayList<>(List.of(
-                        "`" + names(metric, "`, `") + "`",
-                        word(metric.unit()),
-                        word(metric.direction()),
-                        metric.definition(),
-                        metric.absence()));
-                if (hasGroups) {
-                    cells.add(Objects.requireNonNullElse(scope.groups(metric), ""));
-                }
-                page.append("| " + String.join(" | ", cells) + " |\n");
-            }
-        }
-        return page.toString();
+    /** Returns the scopes, with that of the common metrics first. */
+    List<Scope> scopes() {
+        return List.copyOf(scopes);
     }
 
-    private static String names(Metric metric, String separator) {
+    private static String names(Metric metric) {
         return Stream.concat(Stream.of(metric.name()), metric.aliases().stream())
-                .collect(Collectors.joining(separator));
+                .collect(Collectors.joining(", "));
     }
 
     private static String word(Enum<?> constant) {

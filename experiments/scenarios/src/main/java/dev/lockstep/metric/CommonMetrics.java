@@ -270,7 +270,9 @@ public final class CommonMetrics {
             Metric.millis(StaleReads.P50, "Median time from the acknowledgement of a write to a read that missed it.")
                     .lowerIsBetter()
                     .absentWhen("no stale read was measured"),
-            Metric.millis(StaleReads.P99, "99th percentile of that time.")
+            Metric.millis(
+                            StaleReads.P99,
+                            "99th percentile of the time from the acknowledgement of a write to a read that missed it.")
                     .lowerIsBetter()
                     .absentWhen("no stale read was measured"),
             availabilityOf(Availability.READS, "read"),

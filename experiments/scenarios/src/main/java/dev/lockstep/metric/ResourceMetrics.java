@@ -39,7 +39,9 @@ public final class ResourceMetrics {
                             "Microseconds of CPU time of all replicas per successful operation.")
                     .lowerIsBetter()
                     .absentWhen(NO_SUCCESS + ", or the threads are virtual"),
-            Metric.number(ResourceValues.CPU, "The same for the whole JVM. On real processes, for all servers.")
+            Metric.number(
+                            ResourceValues.CPU,
+                            "Microseconds of CPU time of the whole JVM per successful operation. On real processes, of all servers.")
                     .lowerIsBetter()
                     .absentWhen(NO_SUCCESS),
             Metric.of(
@@ -51,7 +53,7 @@ public final class ResourceMetrics {
             Metric.of(
                             ResourceValues.ALLOCATED,
                             Metric.Unit.BYTES,
-                            "The same for the whole JVM; without samples, for the threads of the run. On real processes, for all servers.")
+                            "Heap allocation of the whole JVM per successful operation; without samples, of the run's threads. On real processes, of all servers.")
                     .lowerIsBetter()
                     .absentWhen(NO_SUCCESS),
             Metric.number(
@@ -66,16 +68,16 @@ public final class ResourceMetrics {
                     .absentWhen(NO_TREND),
             Metric.number(
                             ResourceValues.HEAP_TREND_ERROR,
-                            "MiB per minute of that growth that may be noise: the smallest leak that the run could have seen.")
+                            "MiB per minute of heap growth that may be noise: the smallest leak that the run could have seen.")
                     .neutral()
                     .absentWhen(NO_TREND),
             Metric.count(ResourceValues.PAUSES, "Stop-the-world GC pauses.")
                     .lowerIsBetter()
                     .absentWhen(UNREPORTED),
-            Metric.millis(ResourceValues.PAUSED, "Total time in those pauses.")
+            Metric.millis(ResourceValues.PAUSED, "Total time in stop-the-world GC pauses.")
                     .lowerIsBetter()
                     .absentWhen("the JVM does not report it"),
-            Metric.millis(ResourceValues.LONGEST_PAUSE, "The longest of them.")
+            Metric.millis(ResourceValues.LONGEST_PAUSE, "Longest stop-the-world GC pause.")
                     .lowerIsBetter()
                     .absentWhen("there was a collection while sampling was off, or " + UNREPORTED),
             Metric.count(
@@ -88,7 +90,9 @@ public final class ResourceMetrics {
                             "Digests, MACs and signatures that replicas and clients computed or verified.")
                     .neutral()
                     .absentWhen("none was charged, or the run omitted them"),
-            Metric.count(ResourceValues.CRYPTOGRAPHY_OMITTED, "Those that they charged, but did not execute.")
+            Metric.count(
+                            ResourceValues.CRYPTOGRAPHY_OMITTED,
+                            "Digests, MACs and signatures that were charged, but not executed.")
                     .neutral()
                     .absentWhen("none was charged, or the run executed them"));
 

@@ -1,0 +1,85 @@
+package dev.lockstep.report;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.MetricReference.Scope;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Writes the tables of the reference page on metrics, in which each definition appears once. */
+final class MetricTables {
+
+    private static final String SAMPLED = "Mean of the samples: ";
+
+    private MetricTables() {}
+
+    /** Returns a Markdown section for each scope, and one for the phases. Protocols with equal metrics share a section. */
+    static String of(MetricReference reference) {
+        StringBuilder page = new StringBuilder();
+        group(reference.scopes(), scope -> withoutPhases(scope.metrics()))
+                .forEach((metrics, scopes) -> page.append(section(title(scopes), metrics)));
+        List<Metric> phases = reference.scopes().stream()
+                .flatMap(scope -> scope.metrics().stream())
+                .filter(MetricTables::isOfPhase)
+                .distinct()
+                .toList();
+        return page + section("Phases of an operation", phases);
+    }
+
+    private static List<Metric> withoutPhases(List<Metric> metrics) {
+        return metrics.stream().filter(metric -> !isOfPhase(metric)).toList();
+    }
+
+    private static boolean isOfPhase(Metric metric) {
+        return metric.name().startsWith("phase");
+    }
+
+    private static String title(List<Scope> scopes) {
+        return scopes.size() == 1
+                ? scopes.get(0).title()
+                : scopes.stream().map(Scope::name).collect(joining(" and ", "Protocols ", ""));
+    }
+
+    private static String section(String title, List<Metric> metrics) {
+        StringBuilder section = new StringBuilder("\n## " + title + "\n");
+        group(metrics, metric -> metric.definition().startsWith(SAMPLED) ? "mean of the samples" : "definition")
+                .forEach((column, rows) -> section.append(table(column, rows)));
+        return section.toString();
+    }
+
+    private static String table(String column, List<Metric> metrics) {
+        StringBuilder table = new StringBuilder("\n| name (alias) | " + column + " |\n|---|---|\n");
+        group(metrics, MetricTables::familyDefinition).forEach((shared, family) -> {
+            String names = family.stream().map(MetricTables::names).collect(joining(", "));
+            String definition = family.size() > 1 ? shared : family.get(0).definition();
+            table.append("| " + names + " | " + definition.replace(SAMPLED, "") + " |\n");
+        });
+        return table.toString();
+    }
+
+    /** Returns a metric's definition without its statistic, phase or kind of request. Metrics for which it is equal share a row. */
+    private static String familyDefinition(Metric metric) {
+        return metric.definition()
+                .replaceFirst("the phase \".*\"", "the named phase")
+                .replaceFirst("^Availability of \\S+ requests", "Availability of the named kind of request")
+                .replaceFirst(
+                        "^(Mean|Median|Longest|\\S+ percentile of( the)?) (?!time in the named)", "Statistics of the ");
+    }
+
+    private static String names(Metric metric) {
+        return Stream.concat(
+                        Stream.of("`" + metric.name() + "`"),
+                        metric.aliases().stream().map(alias -> "(`" + alias + "`)"))
+                .collect(joining(" "));
+    }
+
+    private static <K, T> Map<K, List<T>> group(List<T> items, Function<T, K> key) {
+        return items.stream().collect(groupingBy(key, LinkedHashMap::new, toList()));
+    }
+}
