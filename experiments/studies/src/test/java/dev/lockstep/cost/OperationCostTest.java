@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Guards the deterministic costs of an operation. CPU time depends on the host: {@code baseline compare --repeat} checks that. */
+/**
+ * Guards the events and the allocation of an operation, which are repeatable in an interpreter-only JVM. CPU time depends
+ * on the host: {@code baseline compare --repeat} checks that.
+ */
 @Tag("slow")
 class OperationCostTest {
     /** Allocation differs a little between JDKs. */
