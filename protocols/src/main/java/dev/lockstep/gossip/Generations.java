@@ -9,7 +9,8 @@ import java.time.Duration;
 /**
  * Bounds the items that a node remembers in order to recognize duplicates. It keeps two generations of them, and drops
  * the older one whenever a new one begins. It then treats every id up to the highest one that it dropped as a duplicate.
- * Ids follow the order of invocations, so this never affects an item that is younger than one generation.
+ * Ids follow the order of invocations, so this never affects an item that is younger than one generation. A rumor that
+ * is never removed is never forgotten.
  */
 @Internal
 public final class Generations {

@@ -7,7 +7,9 @@ import java.time.Duration;
 /**
  * Adaptive election timeouts, after Dynatune (Shiozaki and Nakamura, 2025). Each follower derives its election timeout
  * from the round-trip times of its link to the leader, and the heartbeat interval of that link from its loss rate. The
- * configured timeouts are the upper bound, and apply whenever there are too few samples.
+ * configured timeouts are the upper bound, and apply whenever there are too few samples. Leader stickiness lasts as
+ * long as the adapted timeout, which is not rounded to ticks. If one of K heartbeats must arrive, the link's interval
+ * is that timeout divided by K + 1.
  *
  * @param enabled whether timeouts adapt. Cannot be combined with {@link ReadMode#LEASE}. Default: false
  * @param floor the shortest election timeout. It must cover the leader's pauses, which round-trip times do not predict.

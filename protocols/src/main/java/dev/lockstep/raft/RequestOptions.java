@@ -20,7 +20,9 @@ import java.util.List;
  * @param deduplicateAcrossTerms whether a new leader also recognizes retries of uncommitted requests that earlier
  *     leaders appended. A leader never appends a second copy of a pending request that it appended itself
  * @param atMostOnce with forwarding, whether a client sends each write at most once, and never resends a request because
- *     it is slow. It changes members when a connection closes, and abandons the writes in flight on that connection
+ *     it is slow. It changes members when a connection closes, and abandons the writes in flight on that connection.
+ *     Requests wait while no member is up. The client checks at most once per retry timeout whether it can return to
+ *     its own member
  */
 public record RequestOptions(
         boolean forwarding,

@@ -21,7 +21,8 @@ import java.time.Duration;
  * @param incremental whether the state machine keeps its data on disk, so that taking a snapshot copies nothing
  *     (dissertation 5.2). Sending, installing and loading a snapshot still cost its full size
  * @param windowChunks the maximum number of unacknowledged chunks of one transfer
- * @param bytesPerSecond the maximum rate of one transfer; 0 means no limit
+ * @param bytesPerSecond the maximum rate of one transfer; 0 means no limit. Chunks shrink to what the rate admits in
+ *     half a heartbeat interval
  */
 public record SnapshotOptions(
         long everyEntries,

@@ -58,7 +58,8 @@ public interface Protocol<O extends Record> {
     /**
      * Returns a factory for the replicas of one single-threaded run. As an optimization, these replicas may share
      * results that are identical on all of them, such as the state that a log produces, provided that the sharing is
-     * unobservable. The default calls {@link #replica} and shares nothing.
+     * unobservable. The default calls {@link #replica} and shares nothing. Runs that check linearizability do not use
+     * this factory, because sharing would hide a nondeterministic state machine.
      */
     default NodeFactory replicasOfOneRun(O options, Cluster cluster) {
         return context -> replica(options, cluster, context);
@@ -131,7 +132,7 @@ public interface Protocol<O extends Record> {
     /**
      * Returns the operations that clients support, or null (the default) if the protocol does not declare them.
      * Generated workloads contain only these operations. Without a declaration, they contain only the kinds that the
-     * scenario's own workload uses.
+     * scenario's own workload uses. A scenario with an unsupported operation runs with a warning.
      */
     default @Nullable Set<OperationKind> operations() {
         return null;
@@ -302,7 +303,9 @@ public interface Protocol<O extends Record> {
 
     /**
      * Returns new checkers, for one run, of properties that must always hold while no message is lost or late, such as
-     * that a failure detector suspects no live node. These checks do not run on a lossy network.
+     * that a failure detector suspects no live node. These checks do not run on a lossy network. A check named {@code
+     * stability} may use tight bounds: it does not run if options may change, and a violation on real threads is
+     * undecided.
      *
      * @param oneLinkDown whether, as an exception, the link between one pair of nodes may lose all messages
      */

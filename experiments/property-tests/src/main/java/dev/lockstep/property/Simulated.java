@@ -11,6 +11,9 @@ import java.lang.annotation.Target;
  * Constrains the scenarios generated for a property. Annotate a {@code @ForAll} parameter of type {@code Scenario},
  * {@code FaultPlan}, {@code NetworkConfig}, {@code Workload} or {@code Cluster}. A {@code Scenario} parameter requires
  * this annotation, because it names the protocol or a scenario file.
+ *
+ * <p>Before the first try, six pilot runs with fixed seeds and no checks discover the messages, events and timers that
+ * faults can name.
  */
 @Documented
 @Target({ElementType.PARAMETER, ElementType.TYPE_USE})
