@@ -17,7 +17,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Which resources rise with latency, over the measured seconds of a run on real threads.
+ * Which resources rise with latency, over the measured seconds of a run on real threads. A resource rises if both series
+ * vary, their rank correlation is strong, and it stays significant after AR(1) prewhitening, for all pairs together.
  *
  * @param seconds the number of measured samples in which an operation succeeded
  * @param resources the resources that were measured in enough of them, most strongly correlated first
