@@ -237,7 +237,9 @@ final class DataSteps {
             Rank rank = !isLost(written, copy)
                     ? Rank.ROUTINE
                     : removed.cause == Cause.DELETION ? Rank.FILE : others.isEmpty() ? Rank.LAST_COPY : Rank.ONE_COPY;
-            String source = removed.cause != Cause.CRASH ? "" : " from " + copy.file.path + syncOf(copy.written);
+            String source = removed.cause != Cause.CRASH
+                    ? ""
+                    : " from " + copy.file.pathAfter(removed.event.event()) + syncOf(copy.written);
             String rest = others.isEmpty()
                     ? "; none of its other files holds the value"
                     : "; " + others.get(0) + " still holds it";
@@ -260,7 +262,7 @@ final class DataSteps {
                 && written.copies.subList(written.copies.indexOf(copy) + 1, written.copies.size()).stream()
                         .noneMatch(later -> later.node == copy.node
                                 && later.written.event.event() >= removed.event.event()
-                                && (isLast || later.path.equals(copy.path))
+                                && (isLast || later.path.equals(copy.file.pathAfter(removed.event.event())))
                                 && isInTime(later));
     }
 
@@ -424,7 +426,7 @@ final class DataSteps {
     private static List<String> holders(Written written, int node, long event) {
         return written.copies.stream()
                 .filter(copy -> copy.node == node && copy.existsAfter(event))
-                .map(copy -> copy.file.path)
+                .map(copy -> copy.file.pathAfter(event))
                 .toList();
     }
 

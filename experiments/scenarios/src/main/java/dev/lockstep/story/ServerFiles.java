@@ -66,6 +66,7 @@ final class ServerFiles implements FileListener {
         private final NavigableMap<Long, Match> matches = new TreeMap<>();
         private final Map<Written, Copy> copies = new LinkedHashMap<>();
         private final List<Change> unsynced = new ArrayList<>();
+        private final NavigableMap<Long, String> pathsByEvent = new TreeMap<>();
         private long syncedSize;
         String path;
         long size;
@@ -80,6 +81,12 @@ final class ServerFiles implements FileListener {
 
         private File(String path) {
             this.path = path;
+        }
+
+        /** Returns the path after an event, or the first path if the file did not exist yet. */
+        String pathAfter(long event) {
+            return Objects.requireNonNullElse(pathsByEvent.floorEntry(event), pathsByEvent.firstEntry())
+                    .getValue();
         }
     }
 
@@ -299,6 +306,7 @@ final class ServerFiles implements FileListener {
     }
 
     private void addState(File file, Dispatch event) {
+        file.pathsByEvent.put(event.event(), file.path);
         states.add(new FileState(
                 event.event(),
                 file.path,

@@ -66,6 +66,17 @@ final class DataTimelineTest {
     }
 
     @Test
+    void aFileIsNamedByItsPathAtTheTime() {
+        Recording recording = record(
+                "renames",
+                "workload.script=[{at: 100ms, client: 0, kind: PUT, key: k, value: first}, {at: 1s, client: 0, kind: GET, key: k}, {at: 1200ms, client: 0, kind: GET, key: k}, {at: 1500ms, client: 0, kind: PUT, key: k, value: second}]");
+
+        assertThat(recording.summary().get(0))
+                .contains("loses power, which removes \"first\" from /value", "; /next still holds it");
+        assertThat(timeline(recording)).contains("its /next holds \"first\"");
+    }
+
+    @Test
     void aTruncationHasItsStackAndTheLineThatThePassingNeighbourLacks() {
         Recording recording = record("truncates");
 
