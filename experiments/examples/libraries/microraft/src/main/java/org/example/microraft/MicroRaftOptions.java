@@ -3,6 +3,7 @@ package org.example.microraft;
 import dev.lockstep.protocol.OptionChecks;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
+import io.microraft.report.RaftGroupMembers;
 import java.time.Duration;
 
 /**
@@ -89,6 +90,10 @@ public record MicroRaftOptions(
         OptionChecks.requireAtLeast("commitCountToTakeSnapshot", commitCountToTakeSnapshot, 1);
         OptionChecks.requireAtLeast("initialVoters", initialVoters, 0);
         OptionChecks.requireAtLeast("initialLearners", initialLearners, 0);
+        if (initialLearners > RaftGroupMembers.MAX_LEARNER_COUNT) {
+            throw new IllegalArgumentException(
+                    "initialLearners=" + initialLearners + " must be at most " + RaftGroupMembers.MAX_LEARNER_COUNT);
+        }
         OptionChecks.requirePositive("clientTimeout", clientTimeout);
     }
 
