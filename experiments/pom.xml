@@ -128,6 +128,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- 'lockstep help TOPIC' quotes these pages. -->
+        <directory>../docs/reference</directory>
+        <targetPath>dev/lockstep/cli/reference</targetPath>
+        <includes>
+          <include>*.md</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -21,7 +21,7 @@ import java.util.Optional;
 record ElectionTrials(List<RunResult> results, double[] millis, int firstElectionsWon, double wallSeconds) {
 
     /**
-     * Runs trials with consecutive seeds, starting at the session's seed.
+     * Runs trials with the session's seeds.
      *
      * @throws InvalidInputException if the setup is incompatible with the scenario
      */
@@ -29,7 +29,7 @@ record ElectionTrials(List<RunResult> results, double[] millis, int firstElectio
         long beganNanos = System.nanoTime();
         List<ElectionTrial> trials = new ArrayList<>();
         List<RunResult> results = session.runTrials(count, number -> {
-            ElectionTrial trial = trial(scenario, setup, session.seed() + number);
+            ElectionTrial trial = trial(scenario, setup, session.seedOfTrial(number));
             trials.add(trial);
             return trial.trial();
         });

@@ -94,8 +94,8 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     @Override
     public int handleParseException(ParameterException e, String[] args) {
         String message =
-                String.valueOf(e.getMessage()).lines().findFirst().orElse("").replaceFirst("^Error: ", "");
-        String command = e.getCommandLine().getCommandSpec().qualifiedName().replaceFirst("^lockstep ?", "");
+                OptionNames.message(e, args).lines().findFirst().orElse("").replaceFirst("^Error: ", "");
+        String command = HelpTopics.name(e.getCommandLine());
         terminal.err()
                 .println("lockstep: " + unknownCommand(e).orElse(message + suggestions(e)) + " (see "
                         + CommandLines.mention((command + " --help").strip()) + ")");

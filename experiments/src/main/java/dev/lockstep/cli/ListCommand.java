@@ -35,7 +35,7 @@ final class ListCommand extends Subcommand {
     /** Every fault has these fields, so the heading names them once. */
     private static final List<String> REPETITION = List.of("every", "times", "until");
 
-    private enum Topic {
+    enum Topic {
         EXPERIMENTS("Experiments, for 'lockstep run NAME'"),
         PROTOCOLS("Protocols, for the scenario field 'protocol'"),
         FAULTS("Faults ([optional] fields, plus every, times, until), as in 'faults: [{crash: {node: 0, at: 5s}}]'"),
@@ -98,20 +98,30 @@ final class ListCommand extends Subcommand {
 
     /** Prints the name and wraps the description within its column. */
     private static void printRow(Item item, int nameWidth, PrintStream out) {
-        StringBuilder line = new StringBuilder(
-                "  " + item.name() + " ".repeat(nameWidth - item.name().length() + 1));
-        int indent = line.length();
-        for (String word : item.description().strip().split("\\s+", -1)) {
-            if (line.length() > indent && line.length() + 1 + word.length() > Lockstep.WIDTH) {
-                out.println(line);
-                line = new StringBuilder(" ".repeat(indent));
-            }
-            line.append(' ').append(word);
-        }
-        out.println(line);
+        String name = "  " + item.name() + " ".repeat(nameWidth - item.name().length() + 2);
+        wrap(name, " ".repeat(name.length()), item.description()).forEach(out::println);
     }
 
-    private static List<Item> items(Topic topic) {
+    /** Wraps text at the width of help texts, after {@code start} in the first line and {@code indent} in the others. */
+    static List<String> wrap(String start, String indent, String text) {
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder(start);
+        String space = "";
+        for (String word : text.strip().split("\\s+", -1)) {
+            if (!space.isEmpty() && line.length() + 1 + word.length() > Lockstep.WIDTH) {
+                lines.add(line.toString());
+                line = new StringBuilder(indent);
+            } else {
+                line.append(space);
+            }
+            line.append(word);
+            space = " ";
+        }
+        lines.add(line.toString());
+        return lines;
+    }
+
+    static List<Item> items(Topic topic) {
         return switch (topic) {
             case EXPERIMENTS ->
                 Catalog.all().stream()

@@ -65,7 +65,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
         customSynopsis = "lockstep [--with PATH] COMMAND [OPTIONS]    (also: --help, --version)",
         footer = {
             "",
-            "First steps: 'lockstep list', 'lockstep run raft-across-regions', 'lockstep run --help'.",
+            "First steps: 'lockstep list', 'lockstep run raft-across-regions', 'lockstep help TOPIC'.",
             "--with PATH loads your own protocol from a jar, class directory or project.",
             "Exit codes: 0 no check failed, 1 a check failed, 2 bad input, 3 internal error, 130 interrupted."
         })
@@ -259,7 +259,9 @@ public final class Lockstep {
                         "Print a completion script for bash and zsh",
                         () -> parser(new CompletionCommand(terminal))),
                 new Entry(
-                        "help", "Show the options of a command", () -> new CommandLine(new CommandLine.HelpCommand())));
+                        "help",
+                        "Explain a command or topic: an option, fault, field, check or metric",
+                        () -> parser(new HelpCommand(terminal)).setUnmatchedOptionsArePositionalParams(true)));
     }
 
     private static String overview(List<Group> groups) {
@@ -308,6 +310,7 @@ public final class Lockstep {
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setHelpFactory(OptionNames::help)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(WIDTH)
                 .setExecutionStrategy(parsed -> watched == null && Watch.isRequested(parsed)

@@ -38,7 +38,7 @@ public final class OptionValues {
                 .registerConverter(Double.class, doubles);
     }
 
-    private static long integer(String text, long min, long max) {
+    static long integer(String text, long min, long max) {
         String rule = "must be an integer";
         BigDecimal number = number(text, rule);
         if (number.compareTo(BigDecimal.valueOf(min)) < 0 || number.compareTo(BigDecimal.valueOf(max)) > 0) {

@@ -100,7 +100,7 @@ public final class ScenarioSource {
     }
 
     /** Returns the seed from a scenario file, if it has one. */
-    static OptionalLong seed(CatalogEntry entry) {
+    public static OptionalLong seed(CatalogEntry entry) {
         return entry instanceof FileEntry file ? file.tree.seed() : OptionalLong.empty();
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 public final class ThresholdOption {
 
     @Option(
-            names = "--threshold",
+            names = {"--threshold", "--subject-to"},
             paramLabel = "BOUND",
             description = "A threshold that every run must meet, such as 'latency.p95<500ms', 'failed<1%%' or"
                     + " 'throughput>=1000' (see 'lockstep list metrics'). With 'over 5s' after it, every window of"

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 public final class Workers {
 
     @Option(
-            names = "--parallel",
+            names = {"--parallel", "--jobs"},
             paramLabel = "N",
             description = "Number of parallel runs. Default: the number of cores.")
     private int parallel = Runtime.getRuntime().availableProcessors();

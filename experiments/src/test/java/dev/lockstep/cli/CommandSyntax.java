@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParseResult;
@@ -19,7 +18,8 @@ public final class CommandSyntax {
     public CommandSyntax() {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         root = Lockstep.commandLine(new Terminal(discarded, discarded));
-        commands(root).forEach(command -> command.getCommandSpec().parser().collectErrors(true));
+        HelpTopics.commands(root)
+                .forEach(command -> command.getCommandSpec().parser().collectErrors(true));
     }
 
     public boolean isCommand(String name) {
@@ -28,7 +28,7 @@ public final class CommandSyntax {
 
     /** Whether any command has this option. */
     public boolean isOption(String name) {
-        return commands(root)
+        return HelpTopics.commands(root)
                 .anyMatch(command -> command.getCommandSpec().optionsMap().containsKey(name)
                         || command.getCommandSpec().negatedOptionsMap().containsKey(name));
     }
@@ -36,11 +36,13 @@ public final class CommandSyntax {
     /** Each command, such as {@code baseline save}, and each of its options, such as {@code bench --growth}. */
     public List<String> commandsAndOptions() {
         List<String> all = new ArrayList<>();
-        commands(root).skip(1).map(CommandLine::getCommandSpec).forEach(command -> {
+        HelpTopics.commands(root).skip(1).map(CommandLine::getCommandSpec).forEach(command -> {
             String name =
                     command.qualifiedName().substring(root.getCommandName().length() + 1);
             all.add(name);
-            command.options().forEach(option -> all.add(name + " " + option.longestName()));
+            command.options()
+                    .forEach(option ->
+                            all.add(name + " " + OptionNames.of(option).get(0)));
         });
         return all;
     }
@@ -65,10 +67,5 @@ public final class CommandSyntax {
             result.unmatched().forEach(word -> errors.add("unknown: " + word));
         }
         return errors;
-    }
-
-    private static Stream<CommandLine> commands(CommandLine command) {
-        return Stream.concat(
-                Stream.of(command), command.getSubcommands().values().stream().flatMap(CommandSyntax::commands));
     }
 }

@@ -17,14 +17,19 @@ public final class TrialsPage {
 
     /** Returns the page of a series of trials; {@code command} reproduces it. */
     public static Page of(Scenario scenario, TrialsReport report, Thresholds thresholds, String command) {
-        return of(scenario, report, null, thresholds, command);
+        return of(scenario, report, null, null, thresholds, command);
     }
 
-    /** Returns the page with the charts over time of one trial, if that is not null and has operations. */
+    /** Returns the page with the charts over time of one trial, if that is not null and has operations. {@code seeds} is null if they are consecutive. */
     @Internal
     public static Page of(
-            Scenario scenario, TrialsReport report, @Nullable RunResult trial, Thresholds thresholds, String command) {
-        Report content = report.content(MetricRegistry.of(scenario));
+            Scenario scenario,
+            TrialsReport report,
+            @Nullable String seeds,
+            @Nullable RunResult trial,
+            Thresholds thresholds,
+            String command) {
+        Report content = report.content(MetricRegistry.of(scenario), seeds);
         if (trial != null && trial.operations().invoked() > 0) {
             content.highlights(() -> List.of(new Prose("The trial with seed " + trial.seed() + ", over time:")));
             content.highlights(new TimeCharts(trial)::overview);

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scenario the name of the scenario
  * @param experiment the experiment's own parameters, or null if it has none
- * @param seed the seed of the first trial; the others use consecutive seeds
+ * @param seed the seed of the first trial; the others use consecutive seeds, unless the user listed them
  * @param trials the number of trials that ran
  * @param fingerprint the chained fingerprint of all trials, as 16 hexadecimal digits
  * @param events the total number of events
@@ -237,10 +237,16 @@ public record TrialsReport(
 
     /** Prints the report as text. */
     public void print(PrintStream out) {
-        content(MetricRegistry.common()).print(out);
+        print(out, null);
     }
 
-    Report content(MetricRegistry metrics) {
+    /** Prints the report of trials whose seeds are those of a list, or consecutive if that is null. */
+    @Internal
+    public void print(PrintStream out, @Nullable String seeds) {
+        content(MetricRegistry.common(), seeds).print(out);
+    }
+
+    Report content(MetricRegistry metrics, @Nullable String seeds) {
         MetricLabels labels = new MetricLabels(metrics);
         Report report =
                 new Report(Report.RESULT, Report.CHECKS, "Measured").highlights(() -> RunHeadlines.of(this, metrics));
@@ -254,7 +260,7 @@ public record TrialsReport(
                     .toList()));
             report.section("Measured").table(percentileTable());
         }
-        report.section(Report.CHECKS).gap().checks(checks).cost(cost());
+        report.section(Report.CHECKS).gap().checks(checks).cost(cost(seeds));
         return report.findings(failureLines()).findings(undecidedLines()).verdict(verdict());
     }
 
@@ -322,16 +328,17 @@ public record TrialsReport(
     }
 
     /** Returns the cost and fingerprint of the trials. */
-    private Facts cost() {
+    private Facts cost(@Nullable String seeds) {
         return Facts.of(
                 new Fact(
                         "trials",
                         String.format(
                                 Locale.ROOT,
-                                "%,d, seeds %d to %d; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
+                                "%,d, %s; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
                                 trials,
-                                seed,
-                                seed + trials - 1,
+                                seeds == null
+                                        ? "seeds " + seed + " to " + (seed + trials - 1)
+                                        : "from the seeds " + seeds,
                                 virtualSeconds,
                                 wallSeconds,
                                 cpuSeconds)),

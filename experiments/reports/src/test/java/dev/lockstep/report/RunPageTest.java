@@ -86,7 +86,7 @@ class RunPageTest {
     void trialsOpenWithTheirMeansAndTheChartsOfOneTrial() {
         TrialsReport trials =
                 TrialsReport.of(null, List.of(RESULT, RESULT), new TreeMap<>(Map.of("rounds", new double[] {1, 4})));
-        Page page = TrialsPage.of(STALLED, trials, RESULT, Thresholds.none(), "");
+        Page page = TrialsPage.of(STALLED, trials, null, RESULT, Thresholds.none(), "");
 
         assertThat(first(page, Headlines.class).items())
                 .startsWith(new Headlines.Item("rounds", "2.5", "mean of 2 trials; range 1 to 4"));

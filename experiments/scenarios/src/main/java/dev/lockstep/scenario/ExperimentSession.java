@@ -26,11 +26,13 @@ public interface ExperimentSession {
     /** Returns the seed from the command line. The default is 1. */
     long seed();
 
-    /**
-     * Returns the requested number of trials, or else the experiment's default. Trial {@code i} has the seed
-     * {@code seed() + i}.
-     */
+    /** Returns the requested number of trials, or else the experiment's default. */
     int trials();
+
+    /** Returns the seed of a trial: {@code seed() + index}, unless the user listed the seeds. */
+    default long seedOfTrial(int index) {
+        return seed() + index;
+    }
 
     /** Returns whether the output must be exactly one JSON object instead of text. */
     boolean isJson();

@@ -10,6 +10,7 @@ import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.Workers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
@@ -63,7 +64,6 @@ import picocli.CommandLine.Parameters;
 public final class ExploreCommand extends Subcommand {
 
     private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(1);
-    private static final int MAX_JOBS = 1024;
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -76,7 +76,10 @@ public final class ExploreCommand extends Subcommand {
             description = "Wall-clock time limit. Default: 60s, unless --seeds is given.")
     private @Nullable String budget;
 
-    @Option(names = "--seeds", paramLabel = "SEEDS", description = "Seeds to run, such as 1..1000.")
+    @Option(
+            names = {"--seeds", "--seed"},
+            paramLabel = "SEEDS",
+            description = "Seeds to run, such as 1..1000.")
     private @Nullable String seeds;
 
     @Option(
@@ -113,11 +116,8 @@ public final class ExploreCommand extends Subcommand {
                     + " Repeatable. Default: all node code except general-purpose libraries.")
     private List<String> cover = new ArrayList<>();
 
-    @Option(
-            names = {"--jobs", "--parallel"},
-            paramLabel = "N",
-            description = "Number of parallel runs. Default: the number of cores.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    @Mixin
+    private final Workers workers = new Workers();
 
     @Option(
             names = "--out",
@@ -198,9 +198,7 @@ public final class ExploreCommand extends Subcommand {
     private HuntPlan plan() {
         Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
-        if (jobs < 1 || jobs > MAX_JOBS) {
-            throw new InvalidInputException("--jobs " + jobs + " must be between 1 and " + MAX_JOBS);
-        }
+
         boolean isExhaustive = strategy == StrategyName.EXHAUSTIVE;
         if (depth != null && !isExhaustive) {
             throw new InvalidInputException("--depth " + depth + " must not be set without --strategy exhaustive");
@@ -228,7 +226,7 @@ public final class ExploreCommand extends Subcommand {
                 time == null && (seeds == null || isExhaustive) ? DEFAULT_BUDGET : time,
                 depth == null ? HuntPlan.USUAL_DEPTH : depth,
                 crashes == null ? 0 : crashes,
-                jobs,
+                workers.count(),
                 cover.contains("none") ? null : cover,
                 distribution.shard());
     }

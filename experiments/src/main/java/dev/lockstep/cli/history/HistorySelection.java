@@ -2,6 +2,7 @@ package dev.lockstep.cli.history;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberText;
 import dev.lockstep.history.HistoryFilter;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -22,9 +23,9 @@ final class HistorySelection {
     private @Nullable String kind;
 
     @Option(
-            names = "--since",
+            names = {"--since", "--days"},
             paramLabel = "TIME",
-            description = "Only sessions started within this period, such as 7d or 12h.")
+            description = "Only sessions started within this period, such as 7d or 12h. A number means days.")
     private @Nullable String since;
 
     @Option(names = "--failed", description = "Only failed checks, crossed thresholds and aborted sessions.")
@@ -40,7 +41,12 @@ final class HistorySelection {
     }
 
     private static LocalDateTime since(String text) {
-        return ago("--since", text);
+        return ago("--since", withUnit(text));
+    }
+
+    /** Reads a number without a unit as days. */
+    static String withUnit(String period) {
+        return NumberText.read(period) == null ? period : period + "d";
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
@@ -13,6 +14,7 @@ import dev.lockstep.history.TrendAlert;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.TrendReport;
 import dev.lockstep.report.TrendsPage;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -41,11 +43,11 @@ import picocli.CommandLine.Option;
 public final class HistoryTrendsCommand extends Subcommand {
 
     @Option(
-            names = "--days",
-            paramLabel = "N",
-            defaultValue = "30",
-            description = "Number of past days to include. Default: ${DEFAULT-VALUE}.")
-    private int days;
+            names = {"--since", "--days"},
+            paramLabel = "TIME",
+            defaultValue = "30d",
+            description = "The past days to include, such as 7d or 7. Default: ${DEFAULT-VALUE}.")
+    private String past = "";
 
     @Option(
             names = "--by",
@@ -77,9 +79,17 @@ public final class HistoryTrendsCommand extends Subcommand {
         super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
+    private int days() {
+        Duration time = OptionValues.duration("--since", HistorySelection.withUnit(past));
+        if (time.toDays() < 1 || !time.equals(Duration.ofDays(time.toDays()))) {
+            throw new InvalidInputException("--since " + past + " must be one or more whole days, such as 7d");
+        }
+        return Math.toIntExact(time.toDays());
+    }
+
     @Override
     protected int execute() {
-        OptionValues.requirePositive("--days", days);
+        int days = days();
         LocalDateTime since = LocalDateTime.now(ZoneOffset.UTC).minusDays(days);
         HistoryFilter filter = new HistoryFilter(scenario, protocol, null, since, false);
         List<String> shown;

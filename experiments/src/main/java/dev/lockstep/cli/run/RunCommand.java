@@ -4,7 +4,6 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
 import dev.lockstep.cli.ScenarioSource;
-import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
@@ -17,7 +16,7 @@ import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.engine.ClusterMemory;
 import dev.lockstep.shrink.ShrunkFiles;
-import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,14 +45,7 @@ public final class RunCommand extends Subcommand implements Watchable {
     private String scenario = "";
 
     @Mixin
-    private final SeedOption seed = new SeedOption();
-
-    @Option(
-            names = "--trials",
-            paramLabel = "N",
-            description = "Run N trials with consecutive seeds, starting at --seed. Stops at the first property"
-                    + " violation.")
-    private @Nullable Integer trials;
+    private final TrialOptions trials = new TrialOptions();
 
     @Option(
             names = "--set",
@@ -74,7 +66,7 @@ public final class RunCommand extends Subcommand implements Watchable {
     private @Nullable Path out;
 
     @Option(
-            names = "--parallel",
+            names = {"--parallel", "--jobs"},
             paramLabel = "N",
             description = "Threads for trials or for one long run. Default: the number of cores, but 1 for one run of a"
                     + " single cluster.")
@@ -109,24 +101,17 @@ public final class RunCommand extends Subcommand implements Watchable {
     @Override
     public void validateBeforeWatching() {
         Watchable.requireRereadable(scenario);
-        validateOptions(trials == null ? 1 : trials);
+        trials.seeds(1, 1);
+        validateOptions();
         if (shrink && ShrunkFiles.isScenarioIn(out == null ? Path.of("") : out, scenario)) {
             throw new InvalidInputException("--shrink could overwrite the watched file " + scenario
                     + ": rename it, or give another directory with --out");
         }
     }
 
-    private void validateOptions(int count) {
-        OptionValues.requirePositive("--trials", count);
-        if (count > SweepPlan.MOST_RUNS) {
-            throw new InvalidInputException("--trials " + count + " must be at most " + SweepPlan.MOST_RUNS);
-        }
+    private void validateOptions() {
         if (parallel != null) {
             OptionValues.requirePositive("--parallel", parallel);
-        }
-        if (seed.value() > Long.MAX_VALUE - (count - 1)) {
-            throw new InvalidInputException(
-                    "--seed " + seed.value() + " must leave room for the seeds of " + count + " trials");
         }
         picture.validate();
     }
@@ -151,20 +136,18 @@ public final class RunCommand extends Subcommand implements Watchable {
         Map<Boolean, List<String>> ofExperiment =
                 assignments.stream().collect(Collectors.partitioningBy(ExperimentParameters::isAssignment));
         Scenario changed = ScenarioSource.changed(entry, ofExperiment.getOrDefault(false, List.of()));
-        seed.defaultFrom(entry);
         Record parameters = ExperimentParameters.changed(entry, ofExperiment.getOrDefault(true, List.of()));
-        int count = trials == null ? entry.trials() : trials;
-        validateOptions(count);
+        Seeds seeds = trials.seeds(ScenarioSource.seed(entry).orElse(1), entry.trials());
+        validateOptions();
         Thresholds bounds = Thresholds.parse(thresholds.texts(), MetricRegistry.of(changed));
         session.requireWatchable(changed);
         ClusterMemory memory = new ClusterMemory(changed);
         memory.require();
         memory.warning().ifPresent(session::warn);
         session.claimOutput(out);
-        RunArtifacts artifacts =
-                new RunArtifacts(out, session.startRecording(changed.name(), count), assignments, session.err());
-        TerminalSession experiment =
-                new TerminalSession(session, changed, parameters, seed.value(), count, artifacts, bounds);
+        RunArtifacts artifacts = new RunArtifacts(
+                out, session.startRecording(changed.name(), seeds.count()), assignments, session.err());
+        TerminalSession experiment = new TerminalSession(session, changed, parameters, seeds, artifacts, bounds);
         experiment.writtenAs(() -> ScenarioSource.tree(entry).with(ofExperiment.getOrDefault(false, List.of())));
         if (parallel != null) {
             experiment.parallel(parallel);

@@ -32,6 +32,7 @@ import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.ProgressForecast;
+import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.ByteArrayOutputStream;
@@ -64,8 +65,7 @@ final class TerminalSession implements ExperimentSession {
     private final CommandSession session;
     private final Scenario scenario;
     private final @Nullable Record parameters;
-    private final long seed;
-    private final int trials;
+    private final Seeds seeds;
     private final boolean json;
     private final RunArtifacts artifacts;
     private final Thresholds thresholds;
@@ -96,15 +96,13 @@ final class TerminalSession implements ExperimentSession {
             CommandSession session,
             Scenario scenario,
             @Nullable Record parameters,
-            long seed,
-            int trials,
+            Seeds seeds,
             RunArtifacts artifacts,
             Thresholds thresholds) {
         this.session = session;
         this.scenario = scenario;
         this.parameters = parameters;
-        this.seed = seed;
-        this.trials = trials;
+        this.seeds = seeds;
         this.json = session.isJson();
         this.artifacts = artifacts;
         this.thresholds = thresholds;
@@ -151,7 +149,7 @@ final class TerminalSession implements ExperimentSession {
     }
 
     void printHeading() {
-        printLine("seed " + seed + "   scenario " + scenario.name());
+        printLine("seed " + seed() + "   scenario " + scenario.name());
         if (isSummary) {
             printNotes(scenario.notes().stream().map(note -> "note: " + note).toList());
         } else if (!json) {
@@ -221,12 +219,22 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public long seed() {
-        return seed;
+        return seeds.at(0);
+    }
+
+    @Override
+    public long seedOfTrial(int index) {
+        return index < seeds.count() ? seeds.at(index) : seeds.others().at(0) + (index - seeds.count());
+    }
+
+    /** Returns the seeds as text if the first seed and the number of trials do not imply them. */
+    private @Nullable String listedSeeds() {
+        return seeds.text().contains(",") ? seeds.text() : null;
     }
 
     @Override
     public int trials() {
-        return trials;
+        return seeds.count();
     }
 
     @Override
@@ -315,7 +323,7 @@ final class TerminalSession implements ExperimentSession {
             while (!artifacts.isPropertyViolated() && (submitted < count || pool.pending() > 0)) {
                 if (submitted < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
                     Trial trial = trialOf.apply(submitted);
-                    long trialSeed = seed + submitted++;
+                    long trialSeed = seedOfTrial(submitted++);
                     pool.submit(() -> {
                         try (ProgressForecast.Followed position = follow(forecast, trial.scenario())) {
                             return runTrial(trial, trialSeed, position);
@@ -393,14 +401,15 @@ final class TerminalSession implements ExperimentSession {
         plottedTrial =
                 results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
         if (json) {
-            printJson(report);
+            String listed = listedSeeds();
+            printJson(listed == null ? report : new ExtendedObject(report, "seeds", listed));
         } else if (isSummary) {
             printNotes(FaultNotes.of(noteCounts));
             printThresholdVerdict();
             report.printSummary(session.out(), availableLines());
         } else {
             FaultNotes.of(noteCounts).forEach(session.out()::println);
-            report.print(session.out());
+            report.print(session.out(), listedSeeds());
         }
     }
 
@@ -422,9 +431,9 @@ final class TerminalSession implements ExperimentSession {
             return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
         }
         Page page = shownTrials == null
-                ? ExperimentPage.of(scenario, seed, capture.blocks(), checks, thresholds, command)
+                ? ExperimentPage.of(scenario, seed(), capture.blocks(), checks, thresholds, command)
                 : ExperimentPage.extend(
-                        TrialsPage.of(scenario, shownTrials, plottedTrial, thresholds, command),
+                        TrialsPage.of(scenario, shownTrials, listedSeeds(), plottedTrial, thresholds, command),
                         capture.blocks(),
                         checks,
                         shownTrials.trials());

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
             "",
             "Example:",
             "  lockstep baseline save before --protocol raft --repeat 5",
-            "  lockstep baseline compare before --threshold 5%%"
+            "  lockstep baseline compare before --tolerance 5%%"
         })
 public final class BaselineCommand extends Subcommand {
 

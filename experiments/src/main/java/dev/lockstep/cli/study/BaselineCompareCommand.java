@@ -44,12 +44,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Simulation is deterministic, so any difference in events is a change in behaviour. A metric",
-            "regresses if it worsens by more than the threshold and its 95%% confidence interval across seeds",
+            "regresses if it worsens by more than the tolerance and its 95%% confidence interval across seeds",
             "is on the worse side. A missing metric, or a change in one without a registered direction, also",
             "counts.",
             "",
             "CPU time per event is noisy. It regresses if the median across JVMs worsens by more than the",
-            "threshold, and both the Mann-Whitney test and the bootstrap find the change significant.",
+            "tolerance, and both the Mann-Whitney test and the bootstrap find the change significant.",
             "",
             "The exit code is 1 on a regression or a newly failing check."
         })
@@ -61,7 +61,7 @@ public final class BaselineCompareCommand extends Subcommand {
     private String name = "";
 
     @Option(
-            names = "--threshold",
+            names = {"--tolerance", "--threshold"},
             paramLabel = "FRACTION",
             defaultValue = "5%",
             description = "Tolerated regression of a metric or of the CPU time per event. Default: 5%%.")
@@ -79,7 +79,7 @@ public final class BaselineCompareCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        double allowed = OptionValues.fraction("--threshold", threshold);
+        double allowed = OptionValues.fraction("--tolerance", threshold);
         Baseline baseline = BaselineLocation.of(name, session).read();
         BaselineComparison comparison = new BaselineComparison(baseline, allowed);
         CostCheck costs = new CostCheck(session, baseline.costs(), repeat(baseline.costs()), allowed);

@@ -99,7 +99,7 @@ public final class CompareCommand extends Subcommand {
     private List<Path> stored = new ArrayList<>();
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             defaultValue = "1..10",
             description = "Seeds per arm, at least two. Default: ${DEFAULT-VALUE}, or 1..5 in a scorecard.")

@@ -52,7 +52,7 @@ public final class DiagnoseCommand extends Subcommand {
     private @Nullable GoalOption goal;
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             defaultValue = "1..5",
             description = "Seeds per change, at least two. Default: ${DEFAULT-VALUE}.")

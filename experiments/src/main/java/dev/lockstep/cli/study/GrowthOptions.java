@@ -59,7 +59,7 @@ final class GrowthOptions {
     void validate(CommandSession session) {
         for (OptionSpec option :
                 session.command().commandLine().getParseResult().matchedOptions()) {
-            String name = option.longestName();
+            String name = option.names()[0];
             if (!isEnabled && OWN.contains(name)) {
                 throw new InvalidInputException(name + " requires --growth");
             }

@@ -55,14 +55,14 @@ public final class SaturateCommand extends Subcommand {
     private final SetOption changes = new SetOption();
 
     @Option(
-            names = "--threshold",
+            names = {"--threshold", "--subject-to"},
             paramLabel = "BOUND",
             description = "A threshold to meet, such as 'steady.p99<100ms' (steady excludes the warm-up)."
                     + " 'succeeded>=95%%' applies unless you set a threshold on succeeded or failed. Repeatable.")
     private List<String> thresholds = new ArrayList<>();
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             defaultValue = "1..5",
             description = "Seeds, such as 1..10. Default: ${DEFAULT-VALUE}.")

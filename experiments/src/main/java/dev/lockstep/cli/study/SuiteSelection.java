@@ -50,7 +50,7 @@ final class SuiteSelection {
     private @Nullable String targets;
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             description = "Seeds per case, such as 1..10. Long-running cases use only the first. Default: 1..3.")
     private @Nullable String seeds;

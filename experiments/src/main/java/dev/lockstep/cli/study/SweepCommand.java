@@ -84,7 +84,7 @@ public final class SweepCommand extends Subcommand {
     private final DesignOptions design = new DesignOptions();
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             description = "Seeds per cell, such as 1..50, 7 or 1,5,9..12. Default: 1..10.")
     private @Nullable String seeds;

@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  lockstep tune my-raft.yaml --maximize throughput",
             "  lockstep tune my-raft.yaml --minimize latency.p99 --over options.replication.batchDelay=0s..20ms",
-            "  lockstep tune my-raft.yaml --maximize saturation --subject-to 'steady.p99<50ms'",
+            "  lockstep tune my-raft.yaml --maximize saturation --threshold 'steady.p99<50ms'",
             "",
             "Steps are compared in runs paired by seed, and the result is validated on fresh seeds. The exit",
             "code is 1 if no configuration meets the thresholds or a check fails."
@@ -67,7 +67,7 @@ public final class TuneCommand extends Subcommand {
     private GoalOption goal = new GoalOption();
 
     @Option(
-            names = "--subject-to",
+            names = {"--threshold", "--subject-to"},
             paramLabel = "BOUND",
             description = "A threshold that every run must meet, such as 'latency.p99<50ms'. If the scenario"
                     + " crosses it, the search first looks for a configuration that meets it. Repeatable.")
@@ -95,7 +95,7 @@ public final class TuneCommand extends Subcommand {
     private String budget = "";
 
     @Option(
-            names = "--seeds",
+            names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
             defaultValue = "1..5",
             description = "Seeds per configuration, at least two. Default: ${DEFAULT-VALUE}.")

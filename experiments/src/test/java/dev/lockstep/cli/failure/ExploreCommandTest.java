@@ -167,7 +167,7 @@ class ExploreCommandTest {
         "raft,--depth,5,--depth 5 must not be set without --strategy exhaustive",
         "raft,--crashes,1,--crashes 1 must not be set without --strategy exhaustive",
         "rumor,--cover,org.absent,--cover org.absent must be none",
-        "raft,--jobs,0,--jobs 0 must be between 1 and 1024",
+        "raft,--jobs,0,--parallel 0 must be between 1 and 1024",
         "raft,--seeds,5..1,--seeds 5..1 must be in ascending order",
         "paxos,--seeds,1,scenario=paxos must be a YAML file",
     })

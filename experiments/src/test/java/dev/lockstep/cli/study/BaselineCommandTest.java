@@ -109,7 +109,7 @@ class BaselineCommandTest {
                 folder.resolve("none").resolve("x.json").toString());
         assertMistake("must contain only letters, digits, dots, dashes", "baseline", "save", folder.toString());
         assertMistake("--repeat 3 must be 0, or from 5 to 1000", "baseline", "save", "x", "--repeat", "3");
-        assertMistake("--threshold much must be a percentage", "baseline", "compare", "x", "--threshold", "much");
+        assertMistake("--tolerance much must be a percentage", "baseline", "compare", "x", "--threshold", "much");
     }
 
     private void assertMistake(String message, String... args) {

@@ -237,9 +237,9 @@ class TuneCommandTest {
                 "--maximize througput|--maximize througput: the metric througput is unknown, did you mean throughput?",
                 "--minimize saturation|must be maximized",
                 "--maximize saturation|workload must be an openLoop",
-                "--maximize throughput --subject-to latency.p9<1s|--subject-to latency.p9<1s: the metric latency.p9"
+                "--maximize throughput --subject-to latency.p9<1s|--threshold latency.p9<1s: the metric latency.p9"
                         + " is",
-                "--maximize throughput --subject-to nonsense|--subject-to nonsense must be a metric, an operator",
+                "--maximize throughput --subject-to nonsense|--threshold nonsense must be a metric, an operator",
                 "--maximize throughput --over nodes=5..3|--over nodes=5..3 must be in ascending order: write nodes=3..5",
                 "--maximize throughput --over nodes=3..5 --over nodes=7,9|--over nodes must be given once",
                 "--maximize throughput --budget 0s|--budget 0s must be above 0",

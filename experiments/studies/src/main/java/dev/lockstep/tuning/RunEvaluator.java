@@ -64,7 +64,7 @@ final class RunEvaluator implements Evaluator {
 
     @Override
     public void validate(Setting setting) {
-        Thresholds.parse(TuningPlan.BOUND_OPTION, plan.bounds(), MetricRegistry.of(setting.applyTo(source)));
+        Thresholds.parse(plan.bounds(), MetricRegistry.of(setting.applyTo(source)));
     }
 
     /** Runs the settings in parallel. */
@@ -116,7 +116,7 @@ final class RunEvaluator implements Evaluator {
             if (capsule != null) {
                 failures.add(capsule);
             }
-            Thresholds bounds = Thresholds.parse(TuningPlan.BOUND_OPTION, plan.bounds(), MetricRegistry.of(scenario));
+            Thresholds bounds = Thresholds.parse(plan.bounds(), MetricRegistry.of(scenario));
             bounds.addSimulated(run.cell().scenario(), result, Map.of(), "");
             bounds.crossed().forEach(bound -> violated.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));

@@ -32,9 +32,6 @@ public record TuningPlan(
         double leastGain,
         Duration budget) {
 
-    /** The command-line option for bounds, used in error messages. */
-    static final String BOUND_OPTION = "--subject-to";
-
     /** The precision of saturation searches, which is well below the gain of a typical accepted step. */
     private static final double PRECISION = 0.02;
 
@@ -49,7 +46,7 @@ public record TuningPlan(
     public TuningPlan {
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
-        Thresholds.parse(BOUND_OPTION, bounds, MetricRegistry.of(scenario));
+        Thresholds.parse(bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
             throw new InvalidInputException("--over is missing, and protocol=" + scenario.protocol()
                     + " declares no tunable options: specify a field and its values, such as"
