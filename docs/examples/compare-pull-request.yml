@@ -42,7 +42,7 @@ jobs:
       - name: Compare the pull request with it
         run: |
           mvn -q -f after/pom.xml compile
-          lockstep/lockstep --with after baseline compare before.json --threshold 5% --report comparison.html --report comparison.md
+          lockstep/lockstep --with after baseline compare before.json --tolerance 5% --report comparison.html --report comparison.md
       - if: always()
         uses: actions/upload-artifact@v5
         with:

@@ -11,21 +11,22 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the violations that the README and the tutorial quote with real runs, including their numbers, which {@link ManualTest} ignores. */
+/** Compares the violations that the README and the guide quote with real runs, including their numbers, which {@link ManualTest} ignores. */
 class DocumentedFailuresTest {
 
     private static final Page README = Page.read(Path.of("../README.md"));
-    private static final Page TUTORIAL = Page.read(Path.of("../docs/guide/tutorial.md"));
+    private static final Page GUIDE = Page.read(Path.of("../docs/guide/scenario.md"));
     private static final int FAILING_SEED = 81;
     private static final int TRIALS = 100;
 
     @Test
-    void theReadmeQuotesTheViolationOfItsScenario() {
+    void theSeedThatTheReadmeNamesViolatesTheInvariantOfItsPicture() {
         RunResult result = Runner.run(Scenario.fromYaml(yaml(README)), FAILING_SEED);
 
-        assertThat(README.lines())
-                .contains("seed " + FAILING_SEED + ": "
-                        + result.violations().get(0).text());
+        assertThat(String.join(" ", README.prose()))
+                .contains(
+                        "Seed " + FAILING_SEED + " ",
+                        "violation of " + result.violations().get(0).invariant());
     }
 
     @Test
@@ -34,7 +35,8 @@ class DocumentedFailuresTest {
         Scenario buggy = Scenario.fromYaml(yaml(README));
         Scenario fixed = Scenario.fromYaml(yaml(README).replace("ownTermFirst: false", "ownTermFirst: true"));
 
-        assertThat(README.lines()).contains("./lockstep run membership.yaml --trials " + TRIALS);
+        assertThat(README.lines())
+                .anyMatch(line -> line.startsWith("./lockstep run membership.yaml --seeds 1.." + TRIALS + " "));
         for (int seed = 1; seed < FAILING_SEED; seed++) {
             assertPassed(Runner.run(buggy, seed));
         }
@@ -44,13 +46,13 @@ class DocumentedFailuresTest {
     }
 
     @Test
-    void theTutorialQuotesTheViolationOfItsScenario() {
-        String violation = Runner.run(Scenario.fromYaml(yaml(TUTORIAL)), 1)
+    void theGuideQuotesTheViolationOfItsScenario() {
+        String violation = Runner.run(Scenario.fromYaml(yaml(GUIDE)), 1)
                 .violations()
                 .get(0)
                 .text();
 
-        assertThat(TUTORIAL.lines()).contains(violation.substring(0, violation.indexOf(';')) + "; ...");
+        assertThat(GUIDE.lines()).contains(violation.substring(0, violation.indexOf(';')) + "; ...");
     }
 
     private static String yaml(Page page) {

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JavaSamplesTest {
 
+    private static final Page README = Page.read(Path.of("../README.md"));
+    private static final Page GUIDE = Page.read(Path.of("../docs/guide/experiment.md"));
     private static final Page EXPERIMENTS = Page.read(Path.of("../docs/reference/experiments-in-java.md"));
     private static final Pattern HEAVY = Pattern.compile("experiments/((lab|real)/)?target/|duckdb|netty|kryo|picocli");
     private static final String IMPORTS = Stream.concat(
@@ -43,7 +45,7 @@ class JavaSamplesTest {
 
     @Test
     void theFirstExperimentIsTheCatalogClassAndPrintsItsSample() throws Exception {
-        String program = blocks(EXPERIMENTS, "java").get(0);
+        String program = blocks(GUIDE, "java").get(0);
         String main = program.substring(program.indexOf("    public static void main"));
 
         List<String> printed = run(program).lines().map(String::strip).toList();
@@ -52,8 +54,8 @@ class JavaSamplesTest {
                 .content()
                 .contains(main);
         assertThat(printed)
-                .containsAll(blocks(EXPERIMENTS, "")
-                        .get(0)
+                .containsAll(blocks(GUIDE, "")
+                        .get(1)
                         .lines()
                         .map(String::strip)
                         .filter(line -> !line.equals("..."))
@@ -62,11 +64,16 @@ class JavaSamplesTest {
     }
 
     @Test
-    void theOtherExperimentSamplesRunInSequence() throws Exception {
-        List<String> samples = blocks(EXPERIMENTS, "java");
-
-        assertThat(run(inMain(String.join("\n", samples.subList(1, samples.size())))))
+    void theExperimentSamplesOfTheReferenceRunInSequence() throws Exception {
+        assertThat(run(inMain(String.join("\n", blocks(EXPERIMENTS, "java")))))
                 .contains("window=64, nodes=5: ", "significant: ");
+    }
+
+    @Test
+    void theShortExperimentsOfTheReadmeAndTheGuideRun() throws Exception {
+        assertThat(run(inMain(
+                        blocks(README, "java").get(0) + blocks(GUIDE, "java").get(1))))
+                .contains("all checks held", "p99 is between ");
     }
 
     @Test

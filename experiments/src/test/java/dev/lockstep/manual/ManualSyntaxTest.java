@@ -6,7 +6,9 @@ import dev.lockstep.cli.CommandSyntax;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualSyntaxTest {
 
     private static final CommandSyntax SYNTAX = new CommandSyntax();
+
+    /** A line of a code block that starts the launcher, the installed program or Maven's exec plugin, without {@code --with}. */
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)^(?:\\./)?lockstep (?:--with \\S+ )?(.+)|^mvn .*exec:java .*-Dexec.args=\"([^\"]+)\"");
 
     /** Options of other programs that the manual mentions: the bug zoo and the JVM. */
     private static final Set<String> FOREIGN = Set.of("--workers", "--add-opens", "--add-exports", "--patch-module");
@@ -42,7 +48,9 @@ class ManualSyntaxTest {
                 "`lockstep trails`",
                 "`run my.yaml --seed trails`",
                 "`--trails 3`",
-                "```\n./lockstep serve --trails 3\n```"
+                "```\n./lockstep serve --trails 3\n```",
+                "```sh\nlockstep --with . run my.yaml \\\n  --trails 3\n```",
+                "```\nmvn -q exec:java -Dexec.args=\"run my.yaml --trails 3\"\n```"
             })
     void aMistypedWordIsFound(String text) {
         assertThat(errors(page(text))).anyMatch(error -> error.contains("trails"));
@@ -66,9 +74,12 @@ class ManualSyntaxTest {
 
     private static List<String> errors(Page page) {
         List<String> errors = new ArrayList<>();
-        for (ManualCommand command : ManualCommand.of(page)) {
-            SYNTAX.errors(ManualCommand.words(command.text()))
-                    .forEach(error -> errors.add(command.text() + ": " + error));
+        for (Page.Block block : page.blocks()) {
+            COMMAND.matcher(String.join("\n", block.lines()).replace("\\\n", " "))
+                    .results()
+                    .map(match -> Objects.requireNonNullElse(match.group(1), match.group(2)))
+                    .forEach(command -> SYNTAX.errors(ManualCommand.words(command))
+                            .forEach(error -> errors.add(command + ": " + error)));
         }
         for (String code : page.code()) {
             errorsInProse(code).forEach(error -> errors.add(code + ": " + error));
