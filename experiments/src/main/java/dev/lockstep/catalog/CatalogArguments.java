@@ -1,5 +1,9 @@
 package dev.lockstep.catalog;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
 /** Builds the command line with which an experiment's {@code main} method runs that experiment. */
 final class CatalogArguments {
 
@@ -15,11 +19,16 @@ final class CatalogArguments {
         return command("real", name, more);
     }
 
+    /** An IDE's console is no terminal, so the summary must be requested, unless the arguments choose the output. */
     private static String[] command(String command, String name, String... more) {
-        String[] arguments = new String[more.length + 2];
-        arguments[0] = command;
-        arguments[1] = name;
-        System.arraycopy(more, 0, arguments, 2, more.length);
-        return arguments;
+        List<String> arguments = new ArrayList<>(List.of(command, name));
+        if (Collections.disjoint(List.of(more), List.of("--summary", "--verbose", "--json"))) {
+            arguments.add("--summary");
+        }
+        arguments.addAll(List.of(more));
+        if (command.equals("real")) {
+            arguments.remove("--verbose"); // it prints all tables by default
+        }
+        return arguments.toArray(String[]::new);
     }
 }

@@ -31,7 +31,7 @@ public final class RaftLossSweep {
                 .seeds(1, 10)
                 .measure(Metrics.LATENCY_P50, Metrics.LATENCY_P99, Metrics.DOWNTIME)
                 .run()
-                .print()
+                .printSummary()
                 .report("raft-loss.html")
                 .assertPassed();
     }

@@ -12,7 +12,7 @@ public final class RaftVersusPbft {
 
     private RaftVersusPbft() {}
 
-    /** Prints the differences and writes {@code raft-versus-pbft.html}. */
+    /** Prints the significant differences and writes {@code raft-versus-pbft.html}. */
     public static void main(String[] args) {
         Experiment.of(new RaftQuorums().scenario())
                 .compareWith(new PbftQuorums().scenario())
@@ -20,7 +20,7 @@ public final class RaftVersusPbft {
                 .seeds(1, 5)
                 .measure(Metrics.LATENCY_P50, Metrics.MESSAGES_PER_OPERATION)
                 .run()
-                .print()
+                .printSummary()
                 .report("raft-versus-pbft.html")
                 .assertPassed();
     }

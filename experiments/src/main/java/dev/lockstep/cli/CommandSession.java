@@ -11,6 +11,7 @@ import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.report.Origin;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.ConsoleText;
@@ -47,7 +48,8 @@ public final class CommandSession {
     public enum SharedOption {
         JSON,
         HISTORY,
-        REPORT
+        REPORT,
+        SUMMARY
     }
 
     private static final String REPORT_OPTION = "--report";
@@ -57,6 +59,7 @@ public final class CommandSession {
     private final JsonOption json = new JsonOption();
     private final HistoryOption history = new HistoryOption();
     private final ReportOption report = new ReportOption();
+    private final SummaryOption summary = new SummaryOption();
     private CommandSpec command = CommandSpec.create();
 
     private final Map<Path, DirectoryLock> outputLocks = new LinkedHashMap<>();
@@ -80,6 +83,7 @@ public final class CommandSession {
                 case JSON -> json;
                 case HISTORY -> history;
                 case REPORT -> report;
+                case SUMMARY -> summary;
             };
             parser.addMixin(option.name(), mixin);
         }
@@ -129,6 +133,18 @@ public final class CommandSession {
                         && outer.session.isJson());
     }
 
+    /** Returns whether {@code --summary} was given. */
+    public boolean isSummary() {
+        return summary.enabled;
+    }
+
+    /** Rejects shared options that contradict each other. */
+    void validate() {
+        if (isSummary() && isJson()) {
+            throw new InvalidInputException("--summary cannot be combined with --json");
+        }
+    }
+
     /** Returns whether text is going to a terminal, which enables progress bars, prompts and summaries. */
     public boolean isInteractive() {
         return terminal.isInteractive() && !isJson();
@@ -161,6 +177,16 @@ public final class CommandSession {
             asText.accept(out());
             out().flush();
         }
+    }
+
+    /** Prints a summary and then, except with {@code --summary}, the details. */
+    public void printText(Summary first, Consumer<PrintStream> details) {
+        if (isSummary()) {
+            first.print(out());
+        } else {
+            first.printBefore(details, out());
+        }
+        out().flush();
     }
 
     public void printJson(Object value) {
@@ -418,6 +444,11 @@ public final class CommandSession {
 
     private static final class JsonOption {
         @Option(names = "--json", description = "Print only JSON on standard output.")
+        boolean enabled;
+    }
+
+    private static final class SummaryOption {
+        @Option(names = "--summary", description = "Print only the verdict and the main results.")
         boolean enabled;
     }
 

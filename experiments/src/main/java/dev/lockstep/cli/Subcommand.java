@@ -42,6 +42,7 @@ public abstract class Subcommand implements Callable<Integer> {
             process.watchHeap(outOfMemory);
         }
         try {
+            session.validate();
             return session.finish(executeUnlessAbandoned());
         } catch (CancellationException e) {
             if (!session.isInterrupted()) {

@@ -70,14 +70,14 @@ class CommandLineTest {
     }
 
     @Test
-    void aFailedCheckWritesACapsuleAndEndsWithTheCommandsThatExplainAndReplayIt() throws IOException {
+    void aFailedCheckWritesACapsuleAndOpensWithTheCommandsThatExplainAndReplayIt() throws IOException {
         Output output = execute("run", "echo-test", "--set", "options.breakAfter=100", "--out", folder.toString());
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(files())
                 .containsExactly("capsule-echo-test-seed-1.json", "history.edn", "history.jsonl", "run.json");
         Path capsule = folder.resolve("capsule-echo-test-seed-1.json");
         List<String> lines = output.out.lines().toList();
-        assertThat(lines.subList(lines.size() - 2, lines.size()))
+        assertThat(lines.subList(5, 7))
                 .satisfiesExactly(
                         explain -> assertThat(explain).contains("explain " + capsule),
                         replay -> assertThat(replay).contains("replay " + capsule));

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ class TerminalOutputTest {
 
     private static final PrintStream NOWHERE =
             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    private static final String SMALL = "raft-quorums --history none --set duration=4s --set nodes=3";
     private static final String RUN = "run raft-across-regions --history none --set duration=6s --set faults=[]";
 
     @Test
@@ -60,12 +62,99 @@ class TerminalOutputTest {
         String command = RUN + trials + " --threshold latency.p99<1ms --threshold throughput>0";
         String summary = execute(true, 1, command);
 
-        assertThat(summary).containsSubsequence("A THRESHOLD WAS CROSSED", "all checks held", "--verbose", "CROSSED");
+        assertThat(summary).containsSubsequence("A THRESHOLD WAS CROSSED", "all checks held", "CROSSED", "--verbose");
         assertThat(execute(true, 0, RUN + trials + " --threshold throughput>0")).doesNotContain("CROSSED");
         assertThat(summary.lines()).hasSizeLessThanOrEqualTo(35);
         assertThat(execute(true, 1, command + " --verbose"))
                 .doesNotContain("--verbose")
                 .hasLineCount((int) execute(false, 1, command).lines().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --trials 2"})
+    void aPipeGetsTheSummaryFirstAndEachLineOnlyOnce(String trials) {
+        List<String> lines = execute(false, 0, "run " + SMALL + trials).lines().toList();
+
+        assertThat(lines.get(2)).startsWith("all checks held").isEqualTo(lines.get(lines.size() - 1));
+        assertThat(lines.subList(3, lines.size()))
+                .filteredOn(line -> line.matches(".*\\w.*"))
+                .doesNotHaveDuplicates();
+        assertThat(lines).filteredOn(line -> line.contains("fingerprint")).hasSize(1);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("operations invoked"))
+                .hasSize(trials.isEmpty() ? 1 : 0);
+        assertThat(execute(false, 0, "run --summary " + SMALL + trials))
+                .isEqualTo(execute(true, 0, "run " + SMALL + trials));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "run --trials 2", "run --summary", "sweep --seeds 1", "sweep --seeds 1 --summary"})
+    void aFailureOpensWithItsViolationAndReplayCommand(String command, @TempDir Path directory) {
+        String twins = "{byzantine: {node: %d, at: 1s, behaviour: twins, victims: [3, 4]}}";
+        String faults = "faults=[" + twins.formatted(0) + ", " + twins.formatted(1) + "]";
+        List<String> lines = execute(
+                        false,
+                        1,
+                        command + " pbft-quorums --history none --set nodes=4 --set clients=2",
+                        "--set",
+                        faults,
+                        "--out",
+                        directory.toString())
+                .lines()
+                .dropWhile(line -> !line.isEmpty())
+                .toList();
+
+        assertThat(lines.get(1)).startsWith("A CHECK FAILED");
+        assertThat(lines).filteredOn(line -> line.contains("violation of")).containsExactly(lines.get(2));
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("replay "))
+                .hasSize(1)
+                .isSubsetOf(lines.subList(0, 14));
+    }
+
+    @Test
+    void aCrossedThresholdIsTheFirstVerdictAndTheLast() {
+        assertThat(execute(false, 1, "run " + SMALL + " --threshold throughput<0")
+                        .lines()
+                        .skip(2))
+                .startsWith("A THRESHOLD WAS CROSSED", "all checks held")
+                .endsWith("all checks held", "A THRESHOLD WAS CROSSED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sweep " + SMALL + " --seeds 1..2",
+                "compare raft-quorums pbft-quorums --history none --set duration=4s --set nodes=4 --seeds 1..2",
+                "diagnose " + SMALL + " --seeds 1..2",
+                "saturate " + SMALL + " --seeds 1 --most 200 --precision 50%",
+                "tune " + SMALL + " --seeds 1..2 --maximize throughput --over nodes=3,5"
+            })
+    void aStudyOpensWithItsSummaryAndCanPrintItAlone(String command) {
+        List<String> all = execute(false, 0, command).lines().toList();
+        List<String> summary = execute(false, 0, command + " --summary").lines().toList();
+
+        assertThat(all).hasSizeGreaterThan(summary.size()).startsWith(summary.toArray(String[]::new));
+        assertThat(summary.stream().dropWhile(line -> !line.isEmpty()).limit(3))
+                .contains("all checks held in all runs");
+        assertThat(all).filteredOn(line -> line.startsWith("fingerprint")).hasSizeLessThan(2);
+    }
+
+    @Test
+    void anExperimentWithItsOwnTablesOpensWithTheVerdict() {
+        assertThat(execute(false, 0, "run raft-figure16 --trials 1 --history none --set duration=2s")
+                        .lines()
+                        .skip(3))
+                .startsWith("all checks held in all runs")
+                .endsWith("all checks held in all runs")
+                .containsOnlyOnce("randomness: time without leader, ms");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--json", "--verbose"})
+    void theSummaryExcludesOtherFormsOfOutput(String option) {
+        assertThat(execute(false, 2, "run " + SMALL + " --summary " + option))
+                .contains("--summary cannot be combined with " + option);
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.lockstep.network.Networks;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReadMode;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.EchoProtocol;
 import dev.lockstep.scenario.FaultyProtocol;
@@ -233,7 +234,17 @@ class ExperimentTest {
         Path capsule = directory.resolve("capsules/capsule-echo-cell-1-seed-1.json");
 
         assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
-        assertThat(result.toString()).contains("A CHECK FAILED", "capsule  " + capsule, "\nreplay   ");
+        assertThat(result.toString())
+                .containsSubsequence(
+                        "A CHECK FAILED",
+                        "capsule  " + capsule,
+                        "\nreplay   ",
+                        "violations",
+                        "\nchecks ",
+                        "A CHECK FAILED");
+        assertThat(String.join(System.lineSeparator(), Summary.linesOf(result::printSummary)))
+                .contains("\nreplay   ")
+                .doesNotContain("\nchecks ");
         assertThatThrownBy(result::assertPassed)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("A CHECK FAILED")

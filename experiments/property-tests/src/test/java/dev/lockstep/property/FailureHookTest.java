@@ -199,7 +199,9 @@ class FailureHookTest {
         PropertyRun run = run(Broken.Holds.class);
 
         assertThat(run.failure()).isEmpty();
-        assertThat(run.printed()).containsPattern("linearizability +not run").doesNotContain("capsule");
+        assertThat(run.printed())
+                .containsPattern("not enabled: .*linearizability")
+                .doesNotContain("capsule");
         assertThat(files()).isEmpty();
     }
 

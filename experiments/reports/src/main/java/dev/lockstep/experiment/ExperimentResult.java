@@ -7,6 +7,7 @@ import dev.lockstep.node.ContentHash;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.Origin;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepCollector;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
@@ -24,9 +25,7 @@ import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
-import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -117,20 +116,42 @@ public final class ExperimentResult {
                 .orElse("the experiment");
     }
 
-    /** Prints the table, the outcome of each check and the verdict. After a failure, also prints the replay command. */
+    /**
+     * Prints what {@link #printSummary()} does, then the remaining tables and the outcome of each check, and the verdict again as the last line.
+     */
     public ExperimentResult print() {
         return print(ConsoleText.standardOutput());
     }
 
     /** Like {@link #print()}, to this stream. */
     public ExperimentResult print(PrintStream out) {
+        printHeading(out);
+        summary().printBefore(details -> collector.print(details, sweep, wallSeconds), out);
+        out.flush();
+        return this;
+    }
+
+    /** Prints the verdict and the main results. After a failure, also prints its violation and the replay command. */
+    public ExperimentResult printSummary() {
+        return printSummary(ConsoleText.standardOutput());
+    }
+
+    /** Like {@link #printSummary()}, to this stream. */
+    public ExperimentResult printSummary(PrintStream out) {
+        printHeading(out);
+        summary().print(out);
+        out.flush();
+        return this;
+    }
+
+    private Summary summary() {
+        return collector.summary(sweep, wallSeconds, Thresholds.none(), Summary.linesOf(this::printReplay));
+    }
+
+    private void printHeading(PrintStream out) {
         output.printHeading(out);
         SweepLines.notes(sweep.plan().cells().stream().map(Cell::scenario).toList())
                 .forEach(out::println);
-        collector.print(out, sweep, wallSeconds);
-        printReplay(out);
-        out.flush();
-        return this;
     }
 
     /**
@@ -242,8 +263,6 @@ public final class ExperimentResult {
     }
 
     private static String text(Consumer<PrintStream> printer) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        printer.accept(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8).stripTrailing();
+        return String.join(System.lineSeparator(), Summary.linesOf(printer)).stripTrailing();
     }
 }

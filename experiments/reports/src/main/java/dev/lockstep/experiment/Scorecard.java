@@ -190,7 +190,7 @@ public final class Scorecard {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
             out.println(ScorecardReport.heading(result.plan()));
-            report.print(out);
+            report.lead().printBefore(report::print, out);
             if (!capsules.isEmpty()) {
                 Class<?> protocol =
                         Protocols.named(result.failures().get(0).protocol()).getClass();

@@ -48,6 +48,17 @@ public final class BaselineReport {
         this.costs = costs;
     }
 
+    /** Returns the verdict and the cases that regressed. */
+    @Internal
+    public Summary lead() {
+        return new Summary()
+                .verdict(summary())
+                .findings(cases.stream()
+                        .filter(CaseComparison::isRegression)
+                        .map(one -> "regressed    " + one.name())
+                        .toList());
+    }
+
     /** Prints a row for each case and for each metric that changed. */
     public void print(PrintStream out) {
         content().print(out);

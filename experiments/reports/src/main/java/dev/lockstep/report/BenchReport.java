@@ -14,6 +14,7 @@ import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.ResourceValues;
@@ -80,6 +81,16 @@ public final class BenchReport {
         this(suite, result, grades, longRuns, List.of(), Map.of());
     }
 
+    /** Returns the verdict, the cases that were missed and the number of cases with each grade. */
+    @Internal
+    public Summary summary() {
+        List<String> missed = rows().stream()
+                .filter(index -> grades.grade(index) == Grade.MISSED)
+                .map(index -> "missed       " + suite.cases().get(index).name())
+                .toList();
+        return new Summary().verdict(verdict().text()).findings(missed).results(TextWriter.lines(totals()));
+    }
+
     /** Prints each case's grade with the bounds that limit it, the scaling of throughput, and the cost of long runs. */
     public void print(PrintStream out) {
         content().print(out);
@@ -106,7 +117,11 @@ public final class BenchReport {
             addRecommendations(report.section("Recommendations"));
         }
         report.gap().textOnly(leaks().stream().toList());
-        return report.findings(Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded())));
+        return report.findings(totals());
+    }
+
+    private Facts totals() {
+        return Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded()));
     }
 
     private void addRecommendations(Report report) {

@@ -61,6 +61,11 @@ public final class ComparisonOutput implements SweepOutput {
     }
 
     @Override
+    public Summary summary(SweepResult result, double wallSeconds) {
+        return report().summary();
+    }
+
+    @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         report().print(out);
         TextWriter.lines(cost(result, wallSeconds)).forEach(out::println);

@@ -68,6 +68,12 @@ public final class ComparisonReport {
         return comparison;
     }
 
+    /** Returns the warnings and the significant findings. */
+    @Internal
+    public Summary summary() {
+        return new Summary().results(warnings()).results(findings());
+    }
+
     /** Prints the differences as a table with a bar for each, followed by the significant findings. */
     public void print(PrintStream out) {
         Report report = new Report(Report.RESULT).table(table());

@@ -4,6 +4,7 @@ import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Effect;
 import dev.lockstep.bottleneck.Finding;
 import dev.lockstep.bottleneck.Tried;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
@@ -34,6 +35,12 @@ public final class DiagnosisReport {
     public DiagnosisReport(Diagnosis diagnosis) {
         this.diagnosis = diagnosis;
         this.goal = diagnosis.goal();
+    }
+
+    /** Returns the conclusion. */
+    @Internal
+    public Summary summary() {
+        return new Summary().results(verdict());
     }
 
     /** Prints the evidence, the changes that were tried, and the conclusion. */

@@ -61,6 +61,11 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
     }
 
     @Override
+    public Summary summary(SweepResult result, double wallSeconds) {
+        return report(result, wallSeconds).summary();
+    }
+
+    @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         report(result, wallSeconds).print(out);
     }

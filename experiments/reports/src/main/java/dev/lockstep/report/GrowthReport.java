@@ -43,6 +43,13 @@ public final class GrowthReport {
         return count(Grade.FLAGGED) + count(Grade.FAILED) > 0;
     }
 
+    /** Returns the verdict and what the flagged rows show. */
+    public Summary summary() {
+        return new Summary()
+                .verdict(verdict().text())
+                .findings(rows.stream().flatMap(row -> findings(row).stream()).toList());
+    }
+
     public void print(PrintStream out) {
         content().print(out);
         Origin.lines().forEach(out::println);

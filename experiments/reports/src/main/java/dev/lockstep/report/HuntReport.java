@@ -112,21 +112,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     @Internal
     public void print(PrintStream out, Function<Path, String> replay, Sequel sequel, List<String> notes) {
         if (!prey.isEmpty()) {
-            TextTable table = new TextTable()
-                    .text("check")
-                    .figures("seed", "runs until found", "CPU s", "occurrences", "steps")
-                    .text("violation", DETAIL_WIDTH);
-            for (Prey one : prey) {
-                table.row(
-                        one.violation().invariant(),
-                        String.valueOf(one.seed()),
-                        String.valueOf(one.runs()),
-                        String.format(Locale.ROOT, "%.1f", one.cpuSeconds()),
-                        String.valueOf(one.times()),
-                        String.valueOf(one.steps()),
-                        shortened(one.violation().summary()));
-            }
-            out.println(table);
+            out.println(table());
             prey.forEach(one -> print(one, out, replay, sequel));
             sequel.groups.lines().forEach(out::println);
         }
@@ -139,6 +125,40 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
         notes.forEach(note -> out.println("note: " + note));
         out.println(summary(sequel.groups));
+    }
+
+    /** Returns the verdict, the table of failures with the command that replays each, and what was not checked. */
+    @Internal
+    public Summary lead(Function<Path, String> replay, Sequel sequel, List<String> notes) {
+        Summary lead = new Summary().verdict(summary(sequel.groups));
+        if (prey.isEmpty()) {
+            lead.checks(hunt.checks());
+        } else {
+            lead.findings(List.of(table().toString()))
+                    .findings(prey.stream()
+                            .map(one -> "replay   " + replay.apply(one.file()))
+                            .toList());
+        }
+        return lead.results(CoverageText.warnings(hunt.coverage()))
+                .results(notes.stream().map(note -> "note: " + note).toList());
+    }
+
+    private TextTable table() {
+        TextTable table = new TextTable()
+                .text("check")
+                .figures("seed", "runs until found", "CPU s", "occurrences", "steps")
+                .text("violation", DETAIL_WIDTH);
+        for (Prey one : prey) {
+            table.row(
+                    one.violation().invariant(),
+                    String.valueOf(one.seed()),
+                    String.valueOf(one.runs()),
+                    String.format(Locale.ROOT, "%.1f", one.cpuSeconds()),
+                    String.valueOf(one.times()),
+                    String.valueOf(one.steps()),
+                    shortened(one.violation().summary()));
+        }
+        return table;
     }
 
     private void print(Prey one, PrintStream out, Function<Path, String> replay, Sequel sequel) {

@@ -5,6 +5,7 @@ import dev.lockstep.measure.HeldThroughput;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.SteadyLatency;
+import dev.lockstep.page.Prose;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.Estimate;
@@ -23,11 +24,12 @@ final class OperationStatistics {
 
     private OperationStatistics() {}
 
-    static void addTo(Report report, RunResult result) {
+    static void addTo(Report report, RunResult result, RunDetails details) {
         OperationStatistics statistics = new OperationStatistics();
         statistics.addOutcomes(result);
         statistics.addSpread(result);
         statistics.addSustainedThroughput(result);
+        statistics.addDegradation(result, details, report);
         statistics.addSteadyLatency(result);
         report.textOnly(statistics.lines).pageOnly(statistics.table::toTable);
     }
@@ -50,9 +52,9 @@ final class OperationStatistics {
         row("failed", "%,d", counts.failed());
         row("abandoned", "%,d", counts.abandoned());
         row("pending at the end", "%,d", counts.pending());
-        lines.add(RunSentences.counts(counts) + "; " + row("throughput (op/s)", "%,.1f", result.operationsPerSecond())
-                + " ok per second");
-        result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + row("error: " + kind, "%,d", count)));
+        row("throughput (op/s)", "%,.1f", result.operationsPerSecond());
+        lines.addAll(RunSentences.outcomes(result));
+        result.errors().forEach((kind, count) -> row("error: " + kind, "%,d", count));
     }
 
     private void addSpread(RunResult result) {
@@ -88,11 +90,18 @@ final class OperationStatistics {
                     row("throughput sustained in 80 % of the seconds (op/s)", "%,.0f", sustained.perSecond()),
                     row("variation of throughput", "%.1f %%", 100 * sustained.variation())));
         }
+    }
+
+    private void addDegradation(RunResult result, RunDetails details, Report report) {
         Degradation degradation = result.degradation();
         if (degradation != null && degradation.latencyShare() != null) {
+            String caveat = caveat(result, details);
+            if (!caveat.isEmpty()) {
+                report.pageOnly(() -> new Prose("Last tenth of the run compared with the first: " + caveat + "."));
+            }
             lines.add(String.format(
                     Locale.ROOT,
-                    "last tenth of the run compared with the first: %s throughput, %s mean latency",
+                    "last tenth of the run compared with the first: %s throughput, %s mean latency%s",
                     row(
                             "throughput, last tenth compared with the first",
                             "%+.1f %%",
@@ -100,8 +109,20 @@ final class OperationStatistics {
                     row(
                             "mean latency, last tenth compared with the first",
                             "%+.1f %%",
-                            100 * degradation.latencyShare())));
+                            100 * degradation.latencyShare()),
+                    caveat.isEmpty() ? "" : "; " + caveat));
         }
+    }
+
+    /** Returns what else than the passing of time distinguishes the last tenth from the first, if anything. */
+    private static String caveat(RunResult result, RunDetails details) {
+        List<String> confounders = details.confounders();
+        if (confounders != null) {
+            return String.join("; ", confounders);
+        }
+        return FaultWindow.effective(result.faults()).isEmpty()
+                ? ""
+                : "the run had faults, which may explain a difference";
     }
 
     private void addSteadyLatency(RunResult result) {

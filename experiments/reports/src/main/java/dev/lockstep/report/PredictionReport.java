@@ -8,6 +8,7 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The report that compares a prediction with the measurement on real threads. */
 @Internal
@@ -26,6 +28,16 @@ public final class PredictionReport {
     private static final int POINTS = 1_000;
 
     private PredictionReport() {}
+
+    /** Returns the verdicts of both runs, the errors and any caveats. */
+    public static Summary summary(Comparison comparison) {
+        Summary summary = new Summary();
+        verdicts(comparison).forEach(summary::verdict);
+        return summary.findings(violations(comparison))
+                .results(table(comparison))
+                .results(new RealMetrics(comparison).caveats())
+                .results(FaultNotes.of(comparison));
+    }
 
     /** Prints the errors, both latency distributions, and any caveats. */
     public static void print(Comparison comparison, PrintStream out) {
@@ -61,13 +73,24 @@ public final class PredictionReport {
     private static List<String> caveats(Comparison comparison) {
         List<String> lines = new ArrayList<>(new RealMetrics(comparison).caveats());
         lines.addAll(FaultNotes.of(comparison));
-        comparison.real().violations().forEach(violation -> lines.add(violation.textOnRealThreads()));
-        comparison.virtual().result().violations().forEach(violation -> lines.add(violation.text()));
-        lines.add("on real threads: "
-                + Verdicts.of(comparison.real().checks(), comparison.real()).text());
-        lines.add(
-                "in virtual time: " + Verdicts.of(comparison.virtual().result()).text());
+        lines.addAll(violations(comparison));
+        lines.addAll(verdicts(comparison));
         return lines;
+    }
+
+    private static List<String> violations(Comparison comparison) {
+        return Stream.concat(
+                        comparison.real().violations().stream().map(Violation::textOnRealThreads),
+                        comparison.virtual().result().violations().stream().map(Violation::text))
+                .toList();
+    }
+
+    private static List<String> verdicts(Comparison comparison) {
+        return List.of(
+                "on real threads: "
+                        + Verdicts.of(comparison.real().checks(), comparison.real())
+                                .text(),
+                "in virtual time: " + Verdicts.of(comparison.virtual().result()).text());
     }
 
     private static TextTable table(Comparison comparison) {

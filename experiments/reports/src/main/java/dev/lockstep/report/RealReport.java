@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -40,6 +41,23 @@ public final class RealReport {
 
     private RealReport() {}
 
+    /** Returns the verdict, the main metrics of the real run, and how they differ from virtual time. */
+    @Internal
+    public static Summary summary(Comparison comparison) {
+        RealResult real = comparison.real();
+        Report resources = new Report(Report.RESULT);
+        new ResourceSummary(real).addTo(resources);
+        return new Summary()
+                .verdict(verdict(comparison).text())
+                .findings(findings(comparison))
+                .checks(CheckSummary.of(real.checks()))
+                .results(FaultNotes.of(comparison))
+                .results(List.of(""))
+                .results(RunSummary.operations(real.asRunResult()))
+                .results(Summary.linesOf(resources.gap()::print))
+                .results(new RealMetrics(comparison).differences());
+    }
+
     /** Prints the results of both runs and their differences. */
     public static void print(Comparison comparison, PrintStream out) {
         content(comparison).print(out);
@@ -53,7 +71,7 @@ public final class RealReport {
         new ResourceSummary(real).addTo(report);
         addCharts(report, real, comparison.virtual().result());
         if (!real.faults().isEmpty() || !real.decisions().isEmpty()) {
-            report.gap().textOnly(new Timeline(real.succeededPerSecond(), real.decisions()).lines(real.faults()));
+            report.gap().textOnly(new Timeline(real.asRunResult()).lines(real.faults()));
         }
         addChanges(report, real);
         if (!RunReport.isApplication(real.asRunResult())) {
@@ -101,6 +119,14 @@ public final class RealReport {
     }
 
     private static void addChecks(Report report, Comparison comparison) {
+        report.notes(FaultNotes.of(comparison))
+                .section(Report.CHECKS)
+                .checks(CheckSummary.of(comparison.real().checks()))
+                .findings(findings(comparison))
+                .verdict(verdict(comparison));
+    }
+
+    private static List<String> findings(Comparison comparison) {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
         List<String> findings = new ArrayList<>();
@@ -108,15 +134,16 @@ public final class RealReport {
         virtual.violations().forEach(violation -> findings.add(violation.text()));
         UndecidedText.lines(real.undecided()).forEach(line -> findings.add(line + " (" + real.hostName() + ")"));
         UndecidedText.lines(virtual.undecided()).forEach(line -> findings.add(line + " (virtual time)"));
-        report.notes(FaultNotes.of(comparison))
-                .section(Report.CHECKS)
-                .checks(CheckSummary.of(real.checks()))
-                .findings(findings);
+        return findings;
+    }
+
+    private static Verdict verdict(Comparison comparison) {
+        RealResult real = comparison.real();
         Verdict verdict = Verdicts.of(comparison.checks(), real);
         String basis = verdict.tone() == Tone.GOOD
                 ? ", on the record of " + ReportNumbers.integer(real.events()) + " events"
                 : "";
-        report.verdict(new Verdict(verdict.tone(), verdict.text() + basis));
+        return new Verdict(verdict.tone(), verdict.text() + basis);
     }
 
     /** Adds the highlights, and sections on latency and resources, where they were measured. */

@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
@@ -17,13 +16,14 @@ public final class RunPage {
 
     /** Returns the page of a run; {@code command} reproduces it. */
     public static Page of(Scenario scenario, RunResult result, Thresholds thresholds, String command) {
-        return of(scenario, result, LagOverTime.NONE, thresholds, command);
+        return of(scenario, result, RunDetails.NONE, thresholds, command);
     }
 
-    /** Returns the page of a run, with a chart of its replica lag. */
+    /** Returns the page of a run, with the details that its result does not contain. */
     @Internal
-    public static Page of(Scenario scenario, RunResult result, LagOverTime lag, Thresholds thresholds, String command) {
-        return RunReport.content(result, lag, MetricRegistry.of(scenario))
+    public static Page of(
+            Scenario scenario, RunResult result, RunDetails details, Thresholds thresholds, String command) {
+        return RunReport.content(result, details, MetricRegistry.of(scenario))
                 .thresholds(thresholds)
                 .notes(scenario.notes())
                 .scenario("This scenario and seed reproduce the run and its fingerprint:", scenario)

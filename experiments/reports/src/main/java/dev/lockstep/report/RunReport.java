@@ -42,19 +42,37 @@ public final class RunReport {
 
     private RunReport() {}
 
-    /** Prints all tables, and the verdict last. */
+    /** Prints the verdict and the main metrics, then all tables, and the verdict again as the last line. */
     public static void print(RunResult result, PrintStream out) {
-        content(result).print(out);
+        lead(result).printBefore(tables -> printTables(result, RunDetails.NONE, tables), out);
+    }
+
+    /** Prints the verdict and the main metrics on one screen. */
+    public static void printSummary(RunResult result, PrintStream out) {
+        summary(result, RunSummary.SCREEN_LINES).print(out);
     }
 
     /**
-     * Prints the verdict and the main metrics in lines of at most 100 columns.
+     * Returns the verdict and the main metrics in lines of at most 100 columns.
      *
      * @param maxLines the line limit; below 16 it may be exceeded, because no check outcome is omitted
      */
     @Internal
-    public static void printSummary(RunResult result, PrintStream out, int maxLines) {
-        RunSummary.lines(result, maxLines).forEach(out::println);
+    public static Summary summary(RunResult result, int maxLines) {
+        return RunSummary.of(result, maxLines);
+    }
+
+    /** Returns the summary that precedes the tables. */
+    @Internal
+    public static Summary lead(RunResult result) {
+        Summary lead = RunSummary.of(result, RunSummary.UNABRIDGED);
+        return result.held() ? lead.findings(UndecidedText.lines(result.undecided())) : lead;
+    }
+
+    /** Prints all tables, and the verdict last. */
+    @Internal
+    public static void printTables(RunResult result, RunDetails details, PrintStream out) {
+        content(result, details, MetricRegistry.common()).print(out);
     }
 
     /** Wraps a line to the width of the summary, and truncates it after {@code maxLines}. */
@@ -63,17 +81,13 @@ public final class RunReport {
         return RunSummary.fit(line, maxLines);
     }
 
-    static Report content(RunResult result) {
-        return content(result, LagOverTime.NONE, MetricRegistry.common());
-    }
-
-    static Report content(RunResult result, LagOverTime lag, MetricRegistry metrics) {
+    static Report content(RunResult result, RunDetails details, MetricRegistry metrics) {
         RunCharts charts = new RunCharts(result);
         Report report = new Report(Report.RESULT, Report.CHECKS, AVAILABILITY, "Latency");
         report.highlights(() -> RunHeadlines.of(result, metrics)).highlights(() -> new TimeCharts(result).overview());
         if (result.operations().invoked() > 0) {
-            addOperations(report, result, charts);
-            addTimeline(report, result, lag);
+            addOperations(report, result, details, charts);
+            addTimeline(report, result, details.lag());
         } else if (isApplication(result)) {
             report.gap().textOnly(RunSummary.faults(result, MAX_FAULT_LINES));
         }
@@ -107,9 +121,9 @@ public final class RunReport {
         return result.operations().invoked() == 0 && result.nodeNames() != null;
     }
 
-    private static void addOperations(Report report, RunResult result, RunCharts charts) {
+    private static void addOperations(Report report, RunResult result, RunDetails details, RunCharts charts) {
         report.section("Latency").charts(charts::latency).table(latency(result));
-        OperationStatistics.addTo(report.section("Operations"), result);
+        OperationStatistics.addTo(report.section("Operations"), result, details);
         Facts service = RunSentences.service(result);
         if (!service.items().isEmpty()) {
             report.section(AVAILABILITY).add(service);
@@ -126,7 +140,7 @@ public final class RunReport {
 
     private static void addTimeline(Report report, RunResult result, LagOverTime lag) {
         report.section("Replication").charts(() -> new TimeCharts(result).replicaLag(lag));
-        report.gap().textOnly(new Timeline(result.succeededPerSecond(), result.decisions()).lines(result.faults()));
+        report.gap().textOnly(new Timeline(result).lines(result.faults()));
         report.section(AVAILABILITY).table(faultImpacts(result));
     }
 

@@ -36,6 +36,15 @@ final class RunSentences {
                 counts.pending());
     }
 
+    /** Returns the counts and the throughput in one line, and a line for each kind of error. */
+    static List<String> outcomes(RunResult result) {
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT, "%s; %,.1f ok per second", counts(result.operations()), result.operationsPerSecond()));
+        result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + ReportNumbers.integer(count)));
+        return lines;
+    }
+
     /**
      * Describes the fraction of requests served in time, its breakdown, and the start-up; empty if the result has no
      * such metrics.

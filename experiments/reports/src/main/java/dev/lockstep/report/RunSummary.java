@@ -8,6 +8,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +29,17 @@ final class RunSummary {
     private static final int WIDTH = 100;
     private static final int LABEL_WIDTH = 13;
     private static final int MAX_METRIC_LINES = 12;
+
+    /** The verdict and the blank line above it. */
+    private static final int VERDICT_LINES = 2;
+
     private static final String ELLIPSIS = "...";
+
+    /** The line limit of a summary that precedes the tables: it has no tables itself, and nothing in it is cut. */
+    static final int UNABRIDGED = Integer.MAX_VALUE;
+
+    /** The line limit of a summary that is printed alone. */
+    static final int SCREEN_LINES = 35;
 
     private final int maxLines;
     private final List<Part> parts = new ArrayList<>();
@@ -49,31 +59,48 @@ final class RunSummary {
         this.maxLines = maxLines;
     }
 
-    static List<String> lines(RunResult result, int maxLines) {
+    static Summary of(RunResult result, int maxLines) {
         return new RunSummary(maxLines).layOut(result);
     }
 
-    static List<String> lines(TrialsReport trials, int maxLines) {
+    static Summary of(TrialsReport trials, int maxLines) {
         return new RunSummary(maxLines).layOut(trials);
     }
 
-    private List<String> layOut(RunResult result) {
-        add("");
-        add(CheckText.verdict(result.checks()));
-        Part violations = add(
-                room -> fit(result.violations().stream().map(Violation::text).collect(Collectors.joining("; ")), room));
+    /** Returns the lines of the enabled checks that failed, are undecided or did not run. */
+    static List<String> notPassed(CheckSummary summary) {
+        return Stream.of(CheckStatus.FAILED, CheckStatus.UNDECIDED, CheckStatus.NOT_RUN)
+                .flatMap(status -> checks(summary, status, status == CheckStatus.NOT_RUN ? 2 : SCREEN_LINES).stream())
+                .toList();
+    }
+
+    /** Returns the lines on latency, throughput and availability. */
+    static List<String> operations(RunResult result) {
+        RunSummary summary = new RunSummary(UNABRIDGED);
+        summary.addOperations(result);
+        return summary.parts.stream().flatMap(part -> part.lines.stream()).toList();
+    }
+
+    private boolean isAlone() {
+        return maxLines != UNABRIDGED;
+    }
+
+    private Summary layOut(RunResult result) {
+        Part violations =
+                addFindings(result.violations().stream().map(Violation::text).toList());
         List<Part> checks = addChecks(CheckSummary.of(result.checks()));
-        overloadNotes(result).forEach(note -> fit(note, 2).forEach(this::add));
-        FaultNotes.ofLogEvents(result.measures()).forEach(note -> fit(note, 2).forEach(this::add));
-        Part notes = add(room -> ineffectiveFaults(result, room));
+        overloadNotes(result).forEach(note -> add(note, 2));
+        FaultNotes.ofLogEvents(result.measures()).forEach(note -> add(note, 2));
+        Part notes = add(room -> isAlone() ? ineffectiveFaults(result, room) : FaultNotes.of(result.faults()));
         Part firstGap = gap();
         addOperations(result);
         addAdministration(result);
         MachineReport machines = new MachineReport(result);
         machines.unavailable().ifPresent(text -> add(labelled("groups", text)));
         machines.imbalance().ifPresent(text -> add(labelled("imbalance", text)));
-        Part machineTable = add(machines::tableWithin);
-        Part details = add(room -> hasOperations(result) ? timeline(result, room) : metrics(result, room));
+        Part machineTable = add(room -> isAlone() ? machines.tableWithin(room) : List.of());
+        Part details = add(
+                room -> hasOperations(result) ? timeline(result, room) : isAlone() ? metrics(result, room) : List.of());
         Part secondGap = gap();
         addFooter(result.fingerprint());
 
@@ -86,27 +113,38 @@ final class RunSummary {
         grow(details, 10);
         checks.forEach(part -> grow(part, maxLines));
         Stream.of(notes, details, violations, machineTable).forEach(part -> grow(part, maxLines));
-        return parts.stream().flatMap(part -> part.lines.stream()).toList();
+        return summary(CheckText.verdict(result.checks()));
     }
 
-    private List<String> layOut(TrialsReport trials) {
-        add("");
-        add(trials.verdict().text());
-        Part findings = add(room -> fit(
-                Stream.concat(trials.failureLines().stream(), trials.undecidedLines().stream())
-                        .collect(Collectors.joining("; ")),
-                room));
+    private Summary layOut(TrialsReport trials) {
+        Part findings = addFindings(Stream.concat(trials.failureLines().stream(), trials.undecidedLines().stream())
+                .toList());
         List<Part> checks = addChecks(trials.checks());
-        Part table = add(room -> spreads(trials, room));
+        Part table = add(room -> isAlone() ? spreads(trials, room) : List.of());
         add("");
-        add(labelled("trials", ReportNumbers.integer(trials.trials()) + ", starting at seed " + trials.seed()));
+        if (isAlone()) {
+            add(labelled("trials", ReportNumbers.integer(trials.trials()) + ", starting at seed " + trials.seed()));
+        }
         addFooter(trials.fingerprint());
 
         grow(findings, 3);
         grow(table, 9);
         checks.forEach(part -> grow(part, maxLines));
         Stream.of(findings, table).forEach(part -> grow(part, maxLines));
-        return parts.stream().flatMap(part -> part.lines.stream()).toList();
+        return summary(trials.verdict().text());
+    }
+
+    /** Adds the first part. */
+    private Part addFindings(List<String> findings) {
+        return add(room -> isAlone() ? fit(String.join("; ", findings), room) : findings);
+    }
+
+    private Summary summary(String verdict) {
+        Summary summary = new Summary()
+                .verdict(isAlone() ? truncated(verdict, WIDTH) : verdict)
+                .findings(parts.get(0).lines);
+        parts.stream().skip(1).forEach(part -> summary.results(part.lines));
+        return summary;
     }
 
     /** Returns as many of the trials' most important metrics as fit. */
@@ -129,14 +167,18 @@ final class RunSummary {
     }
 
     private List<Part> addChecks(CheckSummary summary) {
-        return Stream.of(CheckStatus.values())
-                .map(status -> add(room -> checks(summary, status, room)))
+        List<Part> checks = Stream.of(CheckStatus.values())
+                .map(status -> add(room -> checks(summary, status, Math.min(room, SCREEN_LINES))))
                 .toList();
+        CheckText.notEnabled(summary).ifPresent(row -> add(labelled(row.outcome(), row.check())));
+        return checks;
     }
 
     private void addFooter(String fingerprint) {
         add(labelled("fingerprint", fingerprint));
-        add(labelled("more", "--verbose prints all tables; --report run.html writes a report with charts"));
+        if (isAlone()) {
+            add(labelled("more", "--verbose prints all tables; --report run.html writes a report with charts"));
+        }
     }
 
     private Part add(IntFunction<List<String>> layout) {
@@ -146,7 +188,11 @@ final class RunSummary {
     }
 
     private void add(String line) {
-        add(room -> line.isEmpty() ? List.of("") : fit(line, 1));
+        add(line, 1);
+    }
+
+    private void add(String line, int maxWrapped) {
+        add(room -> line.isEmpty() || !isAlone() ? List.of(line) : fit(line, maxWrapped));
     }
 
     /** Adds a blank line if there is room for one. */
@@ -155,7 +201,9 @@ final class RunSummary {
     }
 
     private void grow(Part part, int limit) {
-        int free = maxLines - parts.stream().mapToInt(one -> one.lines.size()).sum();
+        int free = maxLines
+                - VERDICT_LINES
+                - parts.stream().mapToInt(one -> one.lines.size()).sum();
         if (free > 0) {
             part.lines = part.layout.apply(Math.min(limit, part.lines.size() + free));
         }
@@ -166,14 +214,15 @@ final class RunSummary {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         for (CheckSummary.Total check : summary.checks()) {
             long runs = check.runs().with(status);
-            if (runs > 0) {
+            if (runs > 0 && !(status == CheckStatus.NOT_RUN && NotEnabled.includes(check.reason()))) {
                 // the reason for a failure is the violation, which has its own lines
-                boolean hasReason =
-                        status != CheckStatus.FAILED && runs == check.runs().total();
+                boolean hasReason = status != CheckStatus.FAILED
+                        && status == check.runs().status()
+                        && (status != CheckStatus.PASSED || check.runs().notRun() == 0);
                 String reason = hasReason && !check.reason().isEmpty() ? ": " + check.reason() : "";
                 byReason.computeIfAbsent(reason, unseen -> new ArrayList<>())
                         .add(check.name()
-                                + ReportNumbers.coverage(runs, summary.runs().total()));
+                                + extent(check.runs(), status, summary.runs().total()));
             }
         }
         List<String> lines = new ArrayList<>();
@@ -186,6 +235,12 @@ final class RunSummary {
         return fit(
                 labelled(status.text(), ReportNumbers.counted(names.size(), "check") + ": " + String.join(", ", names)),
                 room);
+    }
+
+    /** A check may apply to some runs only. If it never failed, a fraction of all runs would read as if it had. */
+    private static String extent(CheckSummary.Counts runs, CheckStatus status, long allRuns) {
+        boolean isClean = status == runs.status() && (status == CheckStatus.PASSED || status == CheckStatus.NOT_RUN);
+        return isClean ? "" : ReportNumbers.coverage(runs.with(status), allRuns);
     }
 
     /** Returns notes on the causes of an overload that utilization does not show. */
@@ -252,11 +307,14 @@ final class RunSummary {
                                 latency.p99Millis(),
                                 latency.maxMillis())));
         add(labelled("throughput", NumberFormats.fixed(result.operationsPerSecond(), 1) + " successful operations/s"));
-        fit(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2)
-                .forEach(this::add);
+        add(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2);
         RunSentences.unserved(result).ifPresent(text -> add(labelled("unserved", text)));
         RunSentences.leases(result).ifPresent(text -> add(labelled("leases", text)));
-        fit(RunSentences.counts(result.operations()), 2).forEach(this::add);
+        if (isAlone()) {
+            add(RunSentences.counts(result.operations()), 2);
+        } else {
+            RunSentences.outcomes(result).forEach(this::add);
+        }
     }
 
     private void addAdministration(RunResult result) {
@@ -265,19 +323,17 @@ final class RunSummary {
             result.administration().stream()
                     .filter(action -> action.reason() != null)
                     .findFirst()
-                    .ifPresent(action -> fit(labelled("rejected", String.valueOf(action.reason())), 1)
-                            .forEach(this::add));
+                    .ifPresent(action -> add(labelled("rejected", String.valueOf(action.reason()))));
         }
         if (!result.decisions().isEmpty()) {
-            fit(labelled("controllers", new DecisionReport(result.decisions()).summary()), 2)
-                    .forEach(this::add);
+            add(labelled("controllers", new DecisionReport(result.decisions()).summary()), 2);
         }
     }
 
-    private static List<String> timeline(RunResult result, int room) {
+    private List<String> timeline(RunResult result, int room) {
         List<String> lines = new ArrayList<>(List.of(""));
-        lines.addAll(
-                new Timeline(result.succeededPerSecond(), result.decisions()).within(result.faults(), room - 1, WIDTH));
+        Timeline timeline = new Timeline(result);
+        lines.addAll(isAlone() ? timeline.within(result.faults(), room - 1, WIDTH) : timeline.lines(result.faults()));
         return lines.size() <= room ? lines : List.of();
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -8,6 +9,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SeedSaturation;
@@ -40,6 +42,12 @@ public final class SaturationReport {
 
     public SaturationReport(Saturation result) {
         this.result = result;
+    }
+
+    /** Returns the saturation point and what limits it. */
+    @Internal
+    public Summary summary() {
+        return new Summary().results(TextWriter.lines(findings()));
     }
 
     /** Prints throughput and latency at each offered load, and the saturation point. */

@@ -53,6 +53,19 @@ public final class ScorecardReport {
         return "compare   " + names(plan, " | ") + "   " + conditions(plan);
     }
 
+    /** Returns the verdict, the failures and the trade-offs. */
+    public Summary lead() {
+        Summary lead = new Summary()
+                .verdict(verdict().text())
+                .findings(result.failures().stream().map(Failure::text).toList());
+        if (result.checks().status() == CheckStatus.UNDECIDED) {
+            lead.checks(result.checks());
+        }
+        conclusions().forEach(sentence -> lead.results(wrap(sentence)));
+        return lead.results(result.notes().stream().map(note -> "note: " + note).toList())
+                .results(unchecked());
+    }
+
     /** Prints everything below the heading. */
     public void print(PrintStream out) {
         out.println(summary());

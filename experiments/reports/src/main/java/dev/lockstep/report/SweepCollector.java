@@ -10,6 +10,7 @@ import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,20 @@ public final class SweepCollector {
     /** Returns the capsule of the first failed run in grid order. */
     public Optional<Path> firstCapsule() {
         return Optional.ofNullable(firstCapsule);
+    }
+
+    /**
+     * Returns what the output leads with.
+     *
+     * @param replay the lines that replay the first failure
+     */
+    public Summary summary(SweepResult result, double wallSeconds, Thresholds thresholds, List<String> replay) {
+        return SweepLines.summary(result)
+                .thresholds(thresholds)
+                .findings(replay)
+                .with(output.summary(result, wallSeconds))
+                .results(FaultNotes.of(noteCounts))
+                .results(List.of("fingerprint  " + result.fingerprint()));
     }
 
     /** Prints the result. */

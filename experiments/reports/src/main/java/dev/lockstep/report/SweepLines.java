@@ -31,6 +31,7 @@ import java.util.function.Function;
 public final class SweepLines {
 
     private static final int MAX_NOTES = 10;
+    private static final int LEADING_FAILURES = 3;
 
     private SweepLines() {}
 
@@ -75,6 +76,17 @@ public final class SweepLines {
                 // runs on real threads report their CPU time as a resource instead
                 result.cpuSeconds() > 0 ? String.format(Locale.ROOT, ", %.2f s of CPU", result.cpuSeconds()) : "");
         return Facts.of(new Fact(task, cost), new Fact("fingerprint", result.fingerprint()));
+    }
+
+    /** Returns the verdict, the first failures and the undecided checks. */
+    static Summary summary(SweepResult result) {
+        return new Summary()
+                .verdict(Verdicts.of(result).text())
+                .findings(failures(result).stream()
+                        .limit(Math.min(LEADING_FAILURES, result.failures().size()))
+                        .toList())
+                .findings(undecided(result))
+                .checks(result.checks());
     }
 
     /** Prints the outcome of each check, the runs that failed or are undecided, and the verdict. */

@@ -16,6 +16,9 @@ public interface SweepOutput extends SweepSink {
     /** Prints a description of the planned runs. */
     void printHeading(PrintStream out);
 
+    /** Returns the main results, which follow the verdict of the checks, and any verdict that precedes it. */
+    Summary summary(SweepResult result, double wallSeconds);
+
     /**
      * Prints the result.
      *

@@ -53,6 +53,13 @@ public final class SweepReport {
         return this;
     }
 
+    /** Returns the table, its legend and the requested analyses. */
+    @Internal
+    public Summary summary() {
+        return new Summary()
+                .results(Summary.linesOf(values(UnaryOperator.identity()).gap()::print));
+    }
+
     /** Prints the table, its legend, and the cost of the sweep. */
     public void print(PrintStream out) {
         content(UnaryOperator.identity()).print(out);
@@ -65,12 +72,16 @@ public final class SweepReport {
 
     /** Returns the content, labelling each metric using {@code naming}. */
     private Report content(UnaryOperator<String> naming) {
+        return values(naming).gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds));
+    }
+
+    private Report values(UnaryOperator<String> naming) {
         Report report = new Report(Report.RESULT).charts(() -> new SweepCharts(result, labels()).of(measures));
         report.section("Values").table(table(naming)).gap().prose(legend()).prose(precision);
         for (SweepParts.Part part : parts(naming)) {
             part.content().accept(report.section(part.heading()));
         }
-        return report.gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds));
+        return report;
     }
 
     private MetricLabels labels() {

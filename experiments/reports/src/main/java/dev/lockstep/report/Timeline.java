@@ -3,12 +3,12 @@ package dev.lockstep.report;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Renders throughput over time as a sparkline, with the changes of controllers and the fault windows below it. */
@@ -18,40 +18,30 @@ final class Timeline {
     /** The maximum number of faults listed individually. */
     static final int MAX_FAULTS = 20;
 
-    private final List<Long> perSecond;
+    private final int seconds;
     private final int secondsPerColumn;
+    private final int columns;
+    private final ThroughputBars bars;
     private final List<Decision> decisions;
 
-    /**
-     * Creates a timeline.
-     *
-     * @param perSecond the number of successful operations in each second of the run
-     */
-    Timeline(List<Long> perSecond) {
-        this(perSecond, List.of());
+    Timeline(RunResult result) {
+        this(ThroughputBars.of(result), result.decisions());
     }
 
-    /** Creates a timeline with a row for the changes of each controller. */
-    Timeline(List<Long> perSecond, List<Decision> decisions) {
+    Timeline(ThroughputBars bars, List<Decision> decisions) {
+        this.seconds = bars.seconds();
+        this.secondsPerColumn = Math.max(1, (seconds + COLUMNS - 1) / COLUMNS);
+        this.columns = (seconds + secondsPerColumn - 1) / secondsPerColumn;
+        this.bars = bars;
         this.decisions = decisions;
-        this.perSecond = perSecond;
-        this.secondsPerColumn = Math.max(1, (perSecond.size() + COLUMNS - 1) / COLUMNS);
     }
 
     /** Returns the lines of the timeline. */
     List<String> lines(List<FaultWindow> planned) {
         List<FaultWindow> faults = FaultWindow.effective(planned);
-        List<Double> rates = rates();
-        double highest = rates.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-        List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT,
-                "throughput, operations/s (%s per column, peak %,.0f)",
-                DurationText.format(Duration.ofSeconds(secondsPerColumn)),
-                highest));
-        lines.add("  " + Sparkline.of(rates));
-        lines.add("  " + axis(rates.size()));
-        lines.addAll(changes(rates.size()));
+        List<String> lines = new ArrayList<>(bars.lines(secondsPerColumn));
+        lines.add("  " + axis());
+        lines.addAll(changes());
         for (FaultWindow fault : faults.subList(0, Math.min(MAX_FAULTS, faults.size()))) {
             lines.add("  " + window(List.of(fault)) + "  " + fault.fault());
         }
@@ -78,7 +68,7 @@ final class Timeline {
         return lines;
     }
 
-    private List<String> changes(int columns) {
+    private List<String> changes() {
         Map<String, char[]> rows = new LinkedHashMap<>();
         for (Decision decision : decisions) {
             if (decision.isChange() && columns > 0) {
@@ -92,26 +82,14 @@ final class Timeline {
         return lines;
     }
 
-    private List<Double> rates() {
-        List<Double> rates = new ArrayList<>();
-        for (int from = 0; from < perSecond.size(); from += secondsPerColumn) {
-            int until = Math.min(perSecond.size(), from + secondsPerColumn);
-            rates.add(perSecond.subList(from, until).stream()
-                    .mapToLong(Long::longValue)
-                    .average()
-                    .orElse(0));
-        }
-        return rates;
-    }
-
     /** Returns the time axis, labelled with the start and end of the run. */
-    private String axis(int columns) {
-        String end = DurationText.format(Duration.ofSeconds(perSecond.size()));
+    private String axis() {
+        String end = DurationText.format(Duration.ofSeconds(seconds));
         return "0s" + " ".repeat(Math.max(1, columns - 2 - end.length())) + end;
     }
 
     private String window(List<FaultWindow> faults) {
-        int columns = (perSecond.size() + secondsPerColumn - 1) / secondsPerColumn;
+
         char[] line = "·".repeat(columns).toCharArray();
         for (FaultWindow fault : faults) {
             int from = (int) (fault.fromSeconds() / secondsPerColumn);

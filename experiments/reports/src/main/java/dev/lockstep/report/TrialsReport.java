@@ -235,8 +235,20 @@ public record TrialsReport(
                 checks);
     }
 
-    /** Prints the report as text. */
+    /** Prints the verdict, then all tables, and the verdict again as the last line. */
     public void print(PrintStream out) {
+        lead().printBefore(this::printTables, out);
+    }
+
+    /** Returns the summary that precedes the tables. */
+    @Internal
+    public Summary lead() {
+        return RunSummary.of(this, RunSummary.UNABRIDGED);
+    }
+
+    /** Prints all tables, and the verdict last. */
+    @Internal
+    public void printTables(PrintStream out) {
         content(MetricRegistry.common()).print(out);
     }
 
@@ -280,10 +292,10 @@ public record TrialsReport(
         return lines;
     }
 
-    /** Prints the verdict and the main metrics, within the same limits as {@link RunReport#printSummary}. */
+    /** Returns the verdict and the main metrics, within the same limits as {@link RunReport#summary}. */
     @Internal
-    public void printSummary(PrintStream out, int maxLines) {
-        RunSummary.lines(this, maxLines).forEach(out::println);
+    public Summary summary(int maxLines) {
+        return RunSummary.of(this, maxLines);
     }
 
     /** Returns the experiment's own metrics, then the client-visible ones, then the rest. */

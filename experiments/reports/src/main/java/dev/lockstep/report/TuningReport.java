@@ -4,6 +4,7 @@ import static dev.lockstep.tuning.Verdict.KEPT;
 import static dev.lockstep.tuning.Verdict.REVERTED;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
@@ -56,6 +57,15 @@ public final class TuningReport {
         this.goal = tuning.plan().goal();
     }
 
+    /** Returns the verdict, the best setting and its gain. */
+    @Internal
+    public Summary summary() {
+        return new Summary()
+                .verdict(banner().text())
+                .results(tuning.hasFound() ? List.of(setting()) : List.of())
+                .results(verdict());
+    }
+
     /** Prints the steps of the search, the best setting and its gain. */
     public void print(PrintStream out) {
         content().print(out);
@@ -76,15 +86,17 @@ public final class TuningReport {
         report.section(Report.RESULT);
         String yaml = tuning.setting().yaml();
         if (tuning.hasFound()) {
-            report.gap()
-                    .prose("setting --set "
-                            + String.join(" --set ", tuning.setting().assignments()));
+            report.gap().prose(setting());
             report.textOnly(yaml.indent(2).lines().toList());
         }
         if (!yaml.isEmpty()) {
             report.pageOnly(() -> new Preformatted("yaml", yaml));
         }
         return report.gap().findings(verdict());
+    }
+
+    private String setting() {
+        return "setting --set " + String.join(" --set ", tuning.setting().assignments());
     }
 
     /** Returns the report as the fields of a JSON object. */

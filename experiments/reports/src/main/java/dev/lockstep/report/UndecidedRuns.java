@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -57,6 +58,13 @@ public final class UndecidedRuns implements SweepSink {
                 first.remove(MAX_LISTED);
             }
         }
+    }
+
+    /** Returns a command's summary with the verdict, unless a check failed, and the checks that did not pass. */
+    @Internal
+    public Summary summary(Summary command) {
+        Summary own = checks.status() == CheckStatus.FAILED ? new Summary().checks(checks) : Summary.of(checks);
+        return own.findings(lines()).with(command).results(FaultNotes.of(noteCounts));
     }
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */

@@ -86,7 +86,7 @@ final class Verdicts {
                     .filter(check -> check.name().equals(row.check()))
                     .map(check -> check.runs().status())
                     .min(Comparator.naturalOrder())
-                    .orElseThrow();
+                    .orElse(CheckStatus.NOT_RUN);
             table.row(
                     Cell.of(row.check()),
                     new Cell(row.outcome(), tone(status)),

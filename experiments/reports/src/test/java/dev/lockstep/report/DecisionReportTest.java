@@ -46,7 +46,7 @@ class DecisionReportTest {
 
     @Test
     void theSummaryHasTheFinalValues() {
-        assertThat(RunSummary.lines(result, 30))
+        assertThat(RunSummary.of(result, 30).lines())
                 .anyMatch(line -> line.endsWith("29 decisions; at the end replication.maxBatchEntries=29"));
     }
 

@@ -28,7 +28,7 @@ class MachineReportTest {
 
     @Test
     void theSummaryListsTheBusiestMachinesWithinItsLineLimit() {
-        List<String> lines = RunSummary.lines(RESULT, 24);
+        List<String> lines = RunSummary.of(RESULT, 24).lines();
 
         assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
         assertThat(String.join("\n", lines))

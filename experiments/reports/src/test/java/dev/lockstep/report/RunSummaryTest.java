@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -62,13 +63,13 @@ class RunSummaryTest {
                 new TreeMap<>());
 
         for (int limit = 16; limit <= 35; limit++) {
-            assertThat(RunSummary.lines(trials, limit))
+            assertThat(RunSummary.of(trials, limit).lines())
                     .hasSizeLessThanOrEqualTo(limit)
                     .startsWith("", "A CHECK FAILED")
                     .contains("failed       answer-limit (1 of 2 runs)")
                     .allMatch(line -> line.length() <= 100);
         }
-        assertThat(RunSummary.lines(trials, 30)).anyMatch(line -> line.contains("latencyP99Millis"));
+        assertThat(RunSummary.of(trials, 30).lines()).anyMatch(line -> line.contains("latencyP99Millis"));
     }
 
     @Test
@@ -85,15 +86,18 @@ class RunSummaryTest {
     /** Checks the size and the outcomes at every limit, and returns the summary of the usual size. */
     private static String summary(RunResult result) {
         for (int limit = 16; limit <= 35; limit++) {
-            List<String> lines = RunSummary.lines(result, limit);
+            List<String> lines = RunSummary.of(result, limit).lines();
             assertThat(lines)
                     .hasSizeLessThanOrEqualTo(limit)
                     .allMatch(line -> line.length() <= 100 && !line.contains("\n"));
             result.checks()
                     .forEach(check -> assertThat(lines)
-                            .anyMatch(line -> line.startsWith(check.status().text())));
+                            .anyMatch(line -> line.startsWith(
+                                    NotEnabled.includes(check.reason())
+                                            ? "not enabled"
+                                            : check.status().text())));
         }
-        String text = String.join("\n", RunSummary.lines(result, 30));
+        String text = String.join("\n", RunSummary.of(result, 30).lines());
 
         result.checks().forEach(check -> assertThat(text).contains(check.name()));
         return text;

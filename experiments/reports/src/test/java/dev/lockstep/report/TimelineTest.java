@@ -3,22 +3,71 @@ package dev.lockstep.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
 
+    private static Timeline timeline(List<Long> perSecond) {
+        return new Timeline(new ThroughputBars(perSecond, Integer.MAX_VALUE, perSecond.size()), List.of());
+    }
+
+    private static List<String> linesOf(String fields) {
+        return new Timeline(Runner.run(Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 1, " + fields + "}"), 1))
+                .lines(List.of());
+    }
+
+    @Test
+    void aColumnShowsItsWorstSecond() {
+        List<Long> perSecond = new ArrayList<>(Collections.nCopies(600, 2_000L));
+        perSecond.set(121, 0L);
+        perSecond.set(245, 1_000L);
+
+        List<String> lines = timeline(perSecond).lines(List.of());
+
+        assertThat(lines.get(0)).contains("10s per column, worst second of each");
+        assertThat(lines.get(1)).isEqualTo("  " + "█".repeat(12) + " " + "█".repeat(11) + "▄" + "█".repeat(35));
+    }
+
+    @Test
+    void theTimeWithoutLoadAndPartialSecondsAreNoOutages() {
+        assertThat(linesOf(
+                                "duration: 10s, workload: {openLoop: {rate: 40, arrivals: CONSTANT, start: 2900ms, stop: 7100ms}}")
+                        .get(1))
+                .isEqualTo("  ··██████··");
+    }
+
+    @Test
+    void anOutageThatLastsToTheEndIsShown() {
+        assertThat(linesOf(
+                                "duration: 8s, workload: {openLoop: {rate: 40, start: 3s}}, faults: [crash: {node: 0, at: 5s}, crash: {node: 1, at: 5s}]")
+                        .get(1))
+                .endsWith("  ")
+                .contains("█");
+    }
+
+    @Test
+    void randomArrivalsAtALowRateAreNoOutages() {
+        List<String> lines = linesOf("duration: 2m, workload: {openLoop: {rate: 1, arrivals: POISSON}}");
+
+        assertThat(lines.get(0)).contains("worst mean over ");
+        assertThat(lines.get(1)).matches("  ·*[▃-█]+·*");
+    }
+
     @Test
     void aColumnIsASecondAndBarsGrowWithTheRate() {
-        List<String> lines = new Timeline(List.of(0L, 1L, 50L, 100L)).lines(List.of());
-        assertThat(lines.get(0)).contains("1s per column").contains("peak 100");
-        assertThat(lines.get(1)).isEqualTo("   ▁▄█");
+        List<String> lines = timeline(List.of(0L, 100L, 1L, 50L, 100L)).lines(List.of());
+        assertThat(lines.get(0)).contains("1s per column").contains("highest bar 100");
+        assertThat(lines.get(1)).isEqualTo("  ·▁▁▄█");
     }
 
     @Test
     void aLongRunHasSixtyColumnsAtMost() {
-        List<String> lines = new Timeline(Collections.nCopies(601, 7L)).lines(List.of());
+        List<String> lines = timeline(Collections.nCopies(601, 70L)).lines(List.of());
         assertThat(lines.get(0)).contains("11s per column");
         assertThat(lines.get(1).strip()).isEqualTo("█".repeat(55));
         assertThat(lines.get(2)).startsWith("  0s ").endsWith(" 10m1s");
@@ -26,7 +75,7 @@ class TimelineTest {
 
     @Test
     void theWindowOfAFaultStandsBelowItsSeconds() {
-        String line = new Timeline(Collections.nCopies(10, 1L))
+        String line = timeline(Collections.nCopies(10, 1L))
                 .lines(List.of(new FaultWindow("heal at 2s", 2, 4.5)))
                 .get(3);
         assertThat(line).isEqualTo("  ··━━━·····  heal at 2s");
@@ -34,7 +83,7 @@ class TimelineTest {
 
     @Test
     void aFaultOfAMomentIsStillSeen() {
-        String line = new Timeline(Collections.nCopies(4, 1L))
+        String line = timeline(Collections.nCopies(4, 1L))
                 .lines(List.of(new FaultWindow("restart node 1 at 1s", 1, 1)))
                 .get(3);
         assertThat(line).isEqualTo("  ·━··  restart node 1 at 1s");
@@ -43,7 +92,7 @@ class TimelineTest {
     @Test
     void ofManyFaultsTheFirstOnesAreNamedAndTheRestCounted() {
         FaultWindow fault = new FaultWindow("restart node 1 at 1s", 1, 1);
-        Timeline timeline = new Timeline(Collections.nCopies(4, 1L));
+        Timeline timeline = timeline(Collections.nCopies(4, 1L));
         assertThat(timeline.lines(Collections.nCopies(20, fault))).hasSize(3 + 20);
         assertThat(timeline.lines(Collections.nCopies(1_021, fault)))
                 .hasSize(3 + 21)
@@ -52,6 +101,6 @@ class TimelineTest {
 
     @Test
     void aRunWithoutASuccessHasEmptyBars() {
-        assertThat(new Timeline(List.of(0L, 0L)).lines(List.of()).get(1)).isBlank();
+        assertThat(timeline(List.of(0L, 0L)).lines(List.of()).get(1)).isBlank();
     }
 }

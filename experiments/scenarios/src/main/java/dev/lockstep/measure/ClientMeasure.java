@@ -270,10 +270,19 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
      * @return the degradation, or null if too few operations succeeded to estimate it
      */
     public @Nullable Degradation degradation(long startNanos, long untilNanos) {
-        long warmUpEndNanos = SteadyState.of(series, SteadyLatency.CONFIDENCE)
+        return Degradation.of(series, startNanos, warmUpEndNanos(), untilNanos);
+    }
+
+    /** Returns the periods that {@link #degradation} compares. */
+    @Internal
+    public Degradation.Tenths tenths(long startNanos, long untilNanos) {
+        return Degradation.Tenths.of(startNanos, warmUpEndNanos(), untilNanos);
+    }
+
+    private long warmUpEndNanos() {
+        return SteadyState.of(series, SteadyLatency.CONFIDENCE)
                 .map(SteadyState::warmUpEndNanos)
                 .orElse(0L);
-        return Degradation.of(series, startNanos, warmUpEndNanos, untilNanos);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.statistics.ObservationSeries;
 import dev.lockstep.statistics.ObservationSeries.Stretch;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +30,29 @@ public record Degradation(double throughputShare, @Nullable Double latencyShare)
      */
     static @Nullable Degradation of(
             ObservationSeries latencies, long startNanos, long warmUpEndNanos, long untilNanos) {
-        long latestNanos = startNanos + (untilNanos - startNanos) / PARTS;
-        long fromNanos = Math.max(startNanos, Math.min(warmUpEndNanos, latestNanos));
-        long partNanos = (untilNanos - fromNanos) / PARTS;
-        Stretch first = latencies.between(fromNanos, fromNanos + partNanos);
-        Stretch last = latencies.between(untilNanos - partNanos, untilNanos);
+        Tenths tenths = Tenths.of(startNanos, warmUpEndNanos, untilNanos);
+        Stretch first = latencies.between(tenths.fromNanos, tenths.fromNanos + tenths.lengthNanos());
+        Stretch last = latencies.between(untilNanos - tenths.lengthNanos(), untilNanos);
         if (first.count() < MIN_OPERATIONS) {
             return null;
         }
         boolean isKnown = last.count() > 0 && first.mean() > 0;
         return new Degradation(
                 1 - last.count() / first.count(), isKnown ? (Double) (last.mean() / first.mean() - 1) : null);
+    }
+
+    /** The period whose first and last tenth are compared. */
+    @Internal
+    public record Tenths(long fromNanos, long untilNanos) {
+
+        static Tenths of(long startNanos, long warmUpEndNanos, long untilNanos) {
+            long latestNanos = startNanos + (untilNanos - startNanos) / PARTS;
+            return new Tenths(Math.max(startNanos, Math.min(warmUpEndNanos, latestNanos)), untilNanos);
+        }
+
+        /** Returns the length of one tenth. */
+        public long lengthNanos() {
+            return (untilNanos - fromNanos) / PARTS;
+        }
     }
 }

@@ -77,6 +77,7 @@ public record CheckSummary(Counts runs, List<Total> checks) {
         private static final Comparator<Total> BY_REASON = Comparator.comparing((Total total) -> total.runs.failed == 0)
                 .thenComparing(total -> total.runs.undecided == 0 && total.runs.failed == 0)
                 .thenComparing(total -> total.reason.isEmpty())
+                .thenComparing(total -> NotEnabled.includes(total.reason))
                 .thenComparing(Total::reason);
 
         private Total plus(Total other) {

@@ -9,9 +9,13 @@ import dev.lockstep.protocol.Roles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -66,6 +70,22 @@ public final class RoleTimeline implements Observer {
         return changes.stream()
                 .filter(taken -> taken.role().equals(role) && taken.count() == count)
                 .findFirst();
+    }
+
+    /** Returns the nodes that led at some time in a period, for each group that had a leader. */
+    public Map<Integer, SortedSet<Integer>> leaders(long fromNanos, long untilNanos) {
+        Map<Integer, SortedSet<Integer>> leaders = new TreeMap<>();
+        for (Taken taken : changes) {
+            GroupRole role = GroupRole.of(taken.role());
+            if (taken.timeNanos() < untilNanos && role.role().equals(roles.leaderRole())) {
+                SortedSet<Integer> nodes = leaders.computeIfAbsent(role.group(), unseen -> new TreeSet<>());
+                if (taken.timeNanos() <= fromNanos) {
+                    nodes.clear();
+                }
+                nodes.add(taken.node());
+            }
+        }
+        return leaders;
     }
 
     /** Returns how often a leader has followed another in its group; empty if the protocol has no leader. */

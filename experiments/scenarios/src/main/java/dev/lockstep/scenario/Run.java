@@ -156,6 +156,15 @@ public final class Run {
         return engine.lagOverTime();
     }
 
+    /**
+     * Describes the leaders and faults that differ between the periods that {@link RunResult#degradation} compares, for a
+     * run that has ended.
+     */
+    @Internal
+    public List<String> confounders() {
+        return engine.confounders();
+    }
+
     /** Returns the role changes so far. */
     @Internal
     public RoleTimeline roleTimeline() {

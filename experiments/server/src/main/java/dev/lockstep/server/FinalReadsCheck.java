@@ -15,6 +15,7 @@ import dev.lockstep.protocol.ExternalSystem.Faults;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.server.FinalReadEvent.FinalRead;
 import dev.lockstep.server.FinalReadEvent.FinalReadFailed;
 import dev.lockstep.server.FinalReadEvent.FinalReadsBegan;
@@ -351,7 +352,7 @@ final class FinalReadsCheck implements Invariant {
     @Override
     public Examined examined() {
         if (phase.isZero()) {
-            return Examined.nothing("options.finalReads is 0s");
+            return Examined.nothing(NotEnabled.FINAL_READS.reason());
         }
         if (faults == null) {
             return Examined.nothing(

@@ -8,6 +8,7 @@ import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.scenario.NotEnabled;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,8 @@ final class ForbiddenLogLines implements Invariant {
 
     @Override
     public Examined examined() {
-        return !hasPatterns ? Examined.nothing("options.log.forbidden is empty") : Examined.of(lines, "log lines");
+        return !hasPatterns
+                ? Examined.nothing(NotEnabled.FORBIDDEN_LOG_LINES.reason())
+                : Examined.of(lines, "log lines");
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.NotEnabled;
 import java.util.List;
 
 /**
@@ -58,7 +59,7 @@ final class LeaderLogged implements Invariant {
     @Override
     public Examined examined() {
         if (cluster.clients() == 0) {
-            return Examined.nothing("there are no clients");
+            return Examined.nothing(NotEnabled.NO_CLIENTS.reason());
         }
         return announcements == 0
                 ? Examined.nothing("no server logged a line that matches options.log.leader")

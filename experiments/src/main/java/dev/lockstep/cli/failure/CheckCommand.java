@@ -66,14 +66,20 @@ public final class CheckCommand extends Subcommand {
 
     private static void print(HistoryCheck check, PrintStream out) {
         out.println(check.operations() + " operations, model " + check.model());
+        if (check.undecided().size() > 1) {
+            out.println(verdict(check)); // there may be thousands
+        }
         check.notes().forEach(note -> out.println("note: " + note));
         check.undecided().forEach(part -> out.println("undecided: " + part));
+        out.println(verdict(check));
+    }
+
+    private static String verdict(HistoryCheck check) {
         if (check.contradiction() != null) {
-            out.println("NOT LINEARIZABLE: " + check.contradiction());
-        } else if (check.undecided().isEmpty()) {
-            out.println("linearizable");
-        } else {
-            out.println("UNDECIDED: no violation was found, but linearizability was not established");
+            return "NOT LINEARIZABLE: " + check.contradiction();
         }
+        return check.undecided().isEmpty()
+                ? "linearizable"
+                : "UNDECIDED: no violation was found, but linearizability was not established";
     }
 }

@@ -21,6 +21,7 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Sequel;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
@@ -133,7 +134,7 @@ public final class ExploreCommand extends Subcommand {
     private final DistributionOptions distribution = new DistributionOptions();
 
     public ExploreCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON);
     }
 
     @Override
@@ -165,19 +166,18 @@ public final class ExploreCommand extends Subcommand {
     /** Prints the result of an exploration, and returns the exit code. */
     static int print(HuntPlan plan, HuntReport report, Sequel sequel, CommandSession session) {
         List<String> unavailable = plan.unavailableAttacks(report.hunt());
-        session.print(
-                () -> {
-                    Map<String, Object> json = report.toJson(CommandLines::replay, sequel);
-                    plan.exclusions().ifPresent(excluded -> json.put("excluded", excluded));
-                    if (!unavailable.isEmpty()) {
-                        json.put("unavailableAttacks", unavailable);
-                    }
-                    return json;
-                },
-                text -> {
-                    plan.exclusions().ifPresent(excluded -> text.println("excluded     " + excluded));
-                    report.print(text, CommandLines::replay, sequel, unavailable);
-                });
+        if (session.isJson()) {
+            Map<String, Object> json = report.toJson(CommandLines::replay, sequel);
+            plan.exclusions().ifPresent(excluded -> json.put("excluded", excluded));
+            if (!unavailable.isEmpty()) {
+                json.put("unavailableAttacks", unavailable);
+            }
+            session.printJson(json);
+        } else {
+            Summary lead = report.lead(CommandLines::replay, sequel, unavailable);
+            plan.exclusions().ifPresent(excluded -> lead.results(List.of("excluded     " + excluded)));
+            session.printText(lead, text -> report.print(text, CommandLines::replay, sequel, unavailable));
+        }
         if (session.isInterrupted()) {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;

@@ -6,8 +6,6 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.report.TextTable;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Captures an experiment's own output for a report: a printed {@link TextTable} as a table, and text as paragraphs. */
+/** Captures an experiment's own output for the terminal and for a report: a printed {@link TextTable} as a table, and text as paragraphs. */
 final class OutputCapture {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -25,9 +23,11 @@ final class OutputCapture {
     /** The length of the text that {@link #blocks} covers. */
     private int converted;
 
-    /** Creates a capture that forwards everything written to {@link #out} to the terminal. */
-    OutputCapture(PrintStream terminal) {
-        this.out = new PrintStream(new Tee(terminal, printed), false, StandardCharsets.UTF_8) {
+    /** The length of the text that {@link #take} has returned. */
+    private int taken;
+
+    OutputCapture() {
+        this.out = new PrintStream(printed, false, StandardCharsets.UTF_8) {
             @Override
             public void print(@Nullable Object value) {
                 if (value instanceof TextTable table) {
@@ -52,8 +52,14 @@ final class OutputCapture {
         return out;
     }
 
-    /** Returns the output captured so far. */
-    String text() {
+    /** Returns the lines captured since the last call. */
+    List<String> take() {
+        String text = text().substring(taken);
+        taken += text.length();
+        return text.lines().toList();
+    }
+
+    private String text() {
         out.flush();
         return printed.toString(StandardCharsets.UTF_8);
     }
@@ -75,33 +81,5 @@ final class OutputCapture {
             }
         }
         converted = text.length();
-    }
-
-    private static final class Tee extends OutputStream {
-
-        private final PrintStream first;
-        private final OutputStream second;
-
-        Tee(PrintStream first, OutputStream second) {
-            this.first = first;
-            this.second = second;
-        }
-
-        @Override
-        public void write(int value) throws IOException {
-            first.write(value);
-            second.write(value);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            first.write(bytes, offset, length);
-            second.write(bytes, offset, length);
-        }
-
-        @Override
-        public void flush() throws IOException {
-            first.flush();
-        }
     }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.PredictionError;
 import dev.lockstep.report.PredictionReport;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Prediction;
@@ -51,7 +52,7 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
     record Output(List<PredictionError> errors, RealResult real, Prediction virtual) {}
 
     public PredictCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -89,6 +90,11 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
             session.err().println(file + " was measured while other processes were busy");
         }
         return calibration.predicting(scenario, options.machinery.hasFiles());
+    }
+
+    @Override
+    public Summary summary(Comparison comparison) {
+        return PredictionReport.summary(comparison);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.RealPage;
 import dev.lockstep.report.RealReport;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.threshold.Thresholds;
@@ -34,13 +35,18 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
     private final ProcessOptions processes = new ProcessOptions();
 
     public RealCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
     protected int execute() {
         Scenario scenario = processes.adapted(options.scenario(session), session.err());
         return RealSession.run(session, options, scenario, scenario, processes.settings(scenario, options), this);
+    }
+
+    @Override
+    public Summary summary(Comparison comparison) {
+        return RealReport.summary(comparison);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
@@ -69,6 +70,8 @@ final class RealSession {
 
     /** Renders the result for a particular command. */
     interface Renderer {
+
+        Summary summary(Comparison comparison);
 
         void print(Comparison comparison, PrintStream out);
 
@@ -315,8 +318,13 @@ final class RealSession {
         fields.put("resourceMetrics", ResourceValues.of(comparison.real()));
         fields.put("leaks", Metrics.leaks(comparison.real()));
         ExtendedObject json = new ExtendedObject(renderer.json(comparison), fields);
-        session.print(() -> bounds.inJson(json), text -> renderer.print(comparison, text));
-        bounds.print(session.messages());
+        if (session.isJson()) {
+            session.printJson(bounds.inJson(json));
+            bounds.print(session.messages());
+        } else {
+            session.printText(
+                    renderer.summary(comparison).thresholds(bounds), text -> renderer.print(comparison, text));
+        }
         session.messages().flush();
         if (options.out != null) {
             RealFiles.writeResult(options.out, json);

@@ -85,7 +85,7 @@ public final class RunCommand extends Subcommand implements Watchable {
 
     @Option(
             names = "--verbose",
-            description = "Print all tables instead of a summary. Default when output is piped or redirected.")
+            description = "Print all tables after the summary. Default when output is piped or redirected.")
     private boolean verbose;
 
     @Option(
@@ -98,7 +98,7 @@ public final class RunCommand extends Subcommand implements Watchable {
     private final PictureOption picture = new PictureOption();
 
     public RunCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -127,6 +127,9 @@ public final class RunCommand extends Subcommand implements Watchable {
         if (seed.value() > Long.MAX_VALUE - (count - 1)) {
             throw new InvalidInputException(
                     "--seed " + seed.value() + " must leave room for the seeds of " + count + " trials");
+        }
+        if (verbose && session.isSummary()) {
+            throw new InvalidInputException("--summary cannot be combined with --verbose");
         }
         picture.validate();
     }
@@ -169,7 +172,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         if (parallel != null) {
             experiment.parallel(parallel);
         }
-        if (session.isInteractive() && !verbose) {
+        if (session.isSummary() || (session.isInteractive() && !verbose)) {
             experiment.summarize(session.reportFiles().size() + picture.files().size());
         }
         if (compilers != null) {
@@ -185,7 +188,12 @@ public final class RunCommand extends Subcommand implements Watchable {
         } else {
             experiment.printHeading();
         }
-        entry.run(experiment);
+        try {
+            entry.run(experiment);
+        } catch (RuntimeException | Error e) {
+            experiment.release();
+            throw e;
+        }
         int exitCode = experiment.finish();
         session.writeReport(experiment::page);
         RunArtifacts.Shown shown = artifacts.shown();

@@ -8,12 +8,13 @@ import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
-import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.ExperimentPage;
 import dev.lockstep.report.FaultNotes;
+import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunPage;
 import dev.lockstep.report.RunReport;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.TrialsPage;
 import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
@@ -34,9 +35,7 @@ import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.ProgressForecast;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
-import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +43,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,12 +54,10 @@ import org.jspecify.annotations.Nullable;
 final class TerminalSession implements ExperimentSession {
 
     private static final int SUMMARY_LINES = 35;
+    private static final int MIN_SUMMARY_LINES = 20;
     private static final int SUMMARY_COLUMNS = 100;
     private static final int SUMMARY_NOTES = 2;
     private static final int LINES_PER_NOTE = 3;
-
-    /** Many experiments print a short conclusion after the summary. */
-    private static final int CONCLUSION_LINES = 4;
 
     private final CommandSession session;
     private final Scenario scenario;
@@ -79,10 +77,22 @@ final class TerminalSession implements ExperimentSession {
     /** The trial that a page plots over time: the first that failed, or else the first. */
     private @Nullable RunResult plottedTrial;
 
-    /** The replica lag of the latest run, which its result does not contain, and that run's fingerprint. */
-    private LagOverTime lag = LagOverTime.NONE;
+    /** The details of the latest run, and that run's fingerprint. */
+    private RunDetails details = RunDetails.NONE;
 
-    private String lagFingerprint = "";
+    private String detailsFingerprint = "";
+
+    /** The result that the experiment reported after its last run. It waits, so that the verdict can be printed first. */
+    private @Nullable Reported waiting;
+
+    /**
+     * A result as text.
+     *
+     * @param summary lays out the summary within a number of lines
+     * @param lead the summary that precedes the tables
+     */
+    private record Reported(IntFunction<Summary> summary, Supplier<Summary> lead, Consumer<PrintStream> tables) {}
+
     private @Nullable CompilerChoice compilers;
     private Supplier<ScenarioTree> written = () -> ScenarioTree.of(scenario());
     private boolean isSummary;
@@ -109,13 +119,13 @@ final class TerminalSession implements ExperimentSession {
         this.artifacts = artifacts;
         this.thresholds = thresholds;
         this.alerts = new AlertLines(session);
-        this.capture = new OutputCapture(session.out());
+        this.capture = new OutputCapture();
     }
 
     /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
     void summarize(int trailingLines) {
         isSummary = true;
-        reservedLines = CONCLUSION_LINES + trailingLines;
+        reservedLines = trailingLines;
     }
 
     /** Sets the number of threads, for trials or for one long run. */
@@ -164,11 +174,15 @@ final class TerminalSession implements ExperimentSession {
 
     private void printLine(String line) {
         session.status(line);
-        reservedLines += screenLines(line);
+        reservedLines += screenLines(line.lines().toList());
     }
 
-    /** Prints the first notes of a summary and counts the rest. */
+    /** Prints notes. A summary has only the first, and counts the rest. */
     private void printNotes(List<String> notes) {
+        if (!isSummary) {
+            notes.forEach(session::status);
+            return;
+        }
         notes.stream()
                 .limit(SUMMARY_NOTES)
                 .forEach(note -> RunReport.fit(note, LINES_PER_NOTE).forEach(this::printLine));
@@ -177,26 +191,8 @@ final class TerminalSession implements ExperimentSession {
         }
     }
 
-    /** A crossed threshold fails the command, so the summary must not open with "all checks held". */
-    private void printThresholdVerdict() {
-        if (!thresholds.areKept()) {
-            printLine("A THRESHOLD WAS CROSSED (details below)");
-        }
-    }
-
-    /**
-     * Returns the number of lines left for the summary. Thresholds, replay commands and an experiment's own output are
-     * never truncated.
-     */
-    private int availableLines() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream trailer = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        printTrailer(trailer);
-        return SUMMARY_LINES - reservedLines - screenLines(capture.text() + bytes.toString(StandardCharsets.UTF_8));
-    }
-
-    private static int screenLines(String text) {
-        return text.lines()
+    private static int screenLines(List<String> lines) {
+        return lines.stream()
                 .mapToInt(line -> 1 + (line.length() - 1) / SUMMARY_COLUMNS)
                 .sum();
     }
@@ -241,6 +237,7 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public RunResult run(Scenario scenario, long seed) {
+        release();
         try (ProgressForecast forecast = forecast(1)) {
             try {
                 return run(scenario, seed, forecast);
@@ -266,8 +263,8 @@ final class TerminalSession implements ExperimentSession {
         }
         forecast.close();
         session.requireNotAbandoned();
-        lag = run.lagOverTime();
-        lagFingerprint = result.fingerprint();
+        details = RunDetails.of(run);
+        detailsFingerprint = result.fingerprint();
         if (session.isInterrupted()) {
             artifacts.savePartial(run, result);
             session.messages().println("interrupted " + RunReport.partial(scenario, result));
@@ -302,6 +299,7 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public List<RunResult> runTrials(int count, IntFunction<Trial> trialOf) {
+        release();
         return session.watchingInterrupt(() -> trialResults(count, trialOf));
     }
 
@@ -367,16 +365,21 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public void print(RunResult result) {
-        capture.out().flush();
+        release();
         shown = result;
         if (json) {
             printJson(new ExtendedObject(result, "notes", scenario.notes()));
-        } else if (isSummary) {
-            printThresholdVerdict();
-            RunReport.printSummary(result, session.out(), availableLines());
         } else {
-            RunReport.print(result, session.out());
+            RunDetails ofResult = detailsOf(result);
+            waiting = new Reported(
+                    maxLines -> RunReport.summary(result, maxLines),
+                    () -> RunReport.lead(result),
+                    out -> RunReport.printTables(result, ofResult, out));
         }
+    }
+
+    private RunDetails detailsOf(RunResult result) {
+        return result.fingerprint().equals(detailsFingerprint) ? details : RunDetails.NONE;
     }
 
     @Override
@@ -388,24 +391,21 @@ final class TerminalSession implements ExperimentSession {
     public void printTrials(
             List<RunResult> results, SortedMap<String, double[]> measured, SortedMap<String, Long> counts) {
         TrialsReport report = TrialsReport.of(parameters, results, measured, counts);
-        capture.out().flush();
+        release();
         shownTrials = report;
         plottedTrial =
                 results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
         if (json) {
             printJson(report);
-        } else if (isSummary) {
-            printNotes(FaultNotes.of(noteCounts));
-            printThresholdVerdict();
-            report.printSummary(session.out(), availableLines());
         } else {
-            FaultNotes.of(noteCounts).forEach(session.out()::println);
-            report.print(session.out());
+            printNotes(FaultNotes.of(noteCounts));
+            waiting = new Reported(report::summary, report::lead, report::printTables);
         }
     }
 
     @Override
     public void printJson(Object value) {
+        release();
         session.printJson(thresholds.inJson(FaultNotes.inJson(value, noteCounts)));
     }
 
@@ -416,9 +416,9 @@ final class TerminalSession implements ExperimentSession {
      */
     Page page(String command) {
         if (shown != null) {
-            LagOverTime ofShown = shown.fingerprint().equals(lagFingerprint) ? lag : LagOverTime.NONE;
+
             Page page = ExperimentPage.extend(
-                    RunPage.of(scenario, shown, ofShown, thresholds, command), capture.blocks(), checks, 1);
+                    RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), capture.blocks(), checks, 1);
             return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
         }
         Page page = shownTrials == null
@@ -436,32 +436,80 @@ final class TerminalSession implements ExperimentSession {
         return artifacts.capsules().stream().reduce((first, second) -> second);
     }
 
-    /** Prints the closing verdict and any failures, and returns the exit code. */
-    int finish() {
-        capture.out().flush();
+    /** Prints what the experiment has reported so far, if more follows or it has ended with an exception. */
+    void release() {
+        printWaiting(new Summary(), session.out());
         session.out().flush();
-        PrintStream stream = session.messages();
-        long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
-        if (checks.runs().total() > reported && shownTrials == null && !json) {
-            FaultNotes.of(noteCounts).forEach(session.out()::println);
+    }
+
+    /** Prints the waiting result, with additions to its summary and the experiment's own output. */
+    private void printWaiting(Summary additions, PrintStream out) {
+        List<String> output = capture.take();
+        Reported result = waiting;
+        waiting = null;
+        if (result == null) {
+            output.forEach(out::println);
+        } else if (isSummary) {
+            // thresholds, replay commands and the experiment's own output are never truncated
+            int room = SUMMARY_LINES
+                    - reservedLines
+                    - screenLines(additions.results(output).lines());
+            result.summary
+                    .apply(Math.max(MIN_SUMMARY_LINES, room))
+                    .with(additions)
+                    .print(out);
+        } else {
+            result.lead.get().with(additions.results(output)).printBefore(result.tables, out);
         }
-        if (checks.runs().total() > reported && !(json && checks.status() == CheckStatus.PASSED)) {
-            // the experiment printed its own tables
-            PrintStream checksOut = json ? stream : session.out();
-            CheckText.lines(checks).forEach(checksOut::println);
-            checksOut.println(CheckText.verdict(checks, "runs"));
-            checksOut.flush();
+    }
+
+    /** Prints the verdict, any failures and the results, and returns the exit code. */
+    int finish() {
+        boolean hasOtherRuns =
+                checks.runs().total() > (shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0);
+        Summary outcome = new Summary().thresholds(thresholds).findings(replayLines());
+        if (json) {
+            release();
+            if (hasOtherRuns && checks.status() != CheckStatus.PASSED) {
+                printChecks(session.messages());
+            }
+            thresholds.print(session.messages());
+            replayLines().forEach(session.messages()::println);
+        } else if (waiting != null && !hasOtherRuns) {
+            printWaiting(outcome, session.out());
+        } else {
+            printOwnTables(outcome);
         }
-        printTrailer(stream);
+        session.messages().flush();
         return artifacts.capsules().isEmpty() && thresholds.areKept() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
-    private void printTrailer(PrintStream out) {
-        thresholds.print(out);
-        if (artifacts.capsules().size() == 1 && shown != null) {
-            shown.violations().forEach(violation -> out.println(KnownFailure.advice(violation)));
+    /** Prints the output of an experiment that does not report its runs as one result. */
+    private void printOwnTables(Summary outcome) {
+        outcome.results(Summary.linesOf(out -> printWaiting(new Summary(), out)));
+        if (shownTrials == null) {
+            outcome.results(FaultNotes.of(noteCounts));
         }
-        artifacts.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
-        out.flush();
+        if (checks.runs().total() == 0) {
+            outcome.print(session.out());
+        } else if (isSummary) {
+            Summary.of(checks).with(outcome).print(session.out());
+        } else {
+            Summary.of(checks).with(outcome).printBefore(this::printChecks, session.out());
+        }
+    }
+
+    private void printChecks(PrintStream out) {
+        CheckText.lines(checks).forEach(out::println);
+        out.println(CheckText.verdict(checks, "runs"));
+    }
+
+    private List<String> replayLines() {
+        List<String> lines = new ArrayList<>();
+        artifacts.capsules().forEach(capsule -> lines.addAll(Failures.replayLines(capsule)));
+        if (artifacts.capsules().size() == 1 && shown != null) {
+            shown.violations().forEach(violation -> lines.add(KnownFailure.advice(violation)));
+        }
+        return lines;
     }
 }

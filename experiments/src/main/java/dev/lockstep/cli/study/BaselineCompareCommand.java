@@ -16,6 +16,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.BaselinePage;
 import dev.lockstep.report.BaselineReport;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
@@ -74,7 +75,7 @@ public final class BaselineCompareCommand extends Subcommand {
     private final RepeatOption repetition = new RepeatOption();
 
     public BaselineCompareCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -116,8 +117,13 @@ public final class BaselineCompareCommand extends Subcommand {
         }
 
         @Override
-        public void print(PrintStream out, SweepResult result, double wallSeconds) {
+        public Summary summary(SweepResult result, double wallSeconds) {
             costs.measure(execution.plan(), result);
+            return report().lead();
+        }
+
+        @Override
+        public void print(PrintStream out, SweepResult result, double wallSeconds) {
             SweepLines.printFindings(result, out);
             report().print(out);
         }

@@ -9,6 +9,7 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.page.Page;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
@@ -44,7 +45,7 @@ public final class BaselineSaveCommand extends Subcommand {
     private final RepeatOption repetition = new RepeatOption();
 
     public BaselineSaveCommand(Terminal terminal) {
-        super(terminal, SharedOption.HISTORY);
+        super(terminal, SharedOption.SUMMARY, SharedOption.HISTORY);
     }
 
     @Override
@@ -101,8 +102,18 @@ public final class BaselineSaveCommand extends Subcommand {
         }
 
         @Override
+        public Summary summary(SweepResult result, double wallSeconds) {
+            return bench.summary(result, wallSeconds);
+        }
+
+        @Override
         public void print(PrintStream out, SweepResult result, double wallSeconds) {
             bench.print(out, result, wallSeconds);
+        }
+
+        @Override
+        public void write(SweepResult result, PrintStream out) {
+            bench.write(result, out);
             if (!result.isComplete()) {
                 return;
             }
@@ -145,11 +156,6 @@ public final class BaselineSaveCommand extends Subcommand {
         @Override
         public void saved(Path folder) {
             bench.saved(folder);
-        }
-
-        @Override
-        public void write(SweepResult result, PrintStream stream) {
-            bench.write(result, stream);
         }
     }
 }

@@ -58,7 +58,7 @@ public final class BenchCommand extends Subcommand {
     private final GrowthOptions growth = new GrowthOptions();
 
     public BenchCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override

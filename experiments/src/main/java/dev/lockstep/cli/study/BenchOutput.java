@@ -14,6 +14,7 @@ import dev.lockstep.report.Advice;
 import dev.lockstep.report.BenchPage;
 import dev.lockstep.report.BenchReport;
 import dev.lockstep.report.Origin;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.store.AtomicFiles;
@@ -78,6 +79,11 @@ final class BenchOutput implements SweepOutput {
         String last = alone == 0 ? "" : " and " + alone + " long-running, once each";
         out.println("bench   " + others + " cases x " + seeds + " seeds" + last + " = "
                 + execution.plan().runs() + " runs");
+    }
+
+    @Override
+    public Summary summary(SweepResult result, double wallSeconds) {
+        return report(result).summary();
     }
 
     @Override

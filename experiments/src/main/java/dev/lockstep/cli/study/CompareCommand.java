@@ -133,7 +133,7 @@ public final class CompareCommand extends Subcommand {
     private @Nullable Path out;
 
     public CompareCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -239,9 +239,8 @@ public final class CompareCommand extends Subcommand {
                 out.println(
                         "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
                                 + " pairs of stored runs");
-                FaultNotes.of(noteCounts).forEach(out::println);
-                report.print(out);
-                comparison.notes().forEach(out::println);
+                session.printText(
+                        report.summary().results(FaultNotes.of(noteCounts)).results(comparison.notes()), report::print);
             }
         }
 

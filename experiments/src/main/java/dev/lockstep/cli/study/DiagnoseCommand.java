@@ -10,6 +10,7 @@ import dev.lockstep.cli.Workers;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.DiagnosisPage;
 import dev.lockstep.report.DiagnosisReport;
+import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
@@ -65,7 +66,7 @@ public final class DiagnoseCommand extends Subcommand {
     private Workers workers = new Workers();
 
     public DiagnoseCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -108,6 +109,11 @@ public final class DiagnoseCommand extends Subcommand {
             out.println("diagnose   scenario " + execution.plan().name() + " and " + proposals + " proposals   "
                     + execution.plan().seeds().count() + " seeds = "
                     + execution.plan().runs() + " runs");
+        }
+
+        @Override
+        public Summary summary(SweepResult result, double wallSeconds) {
+            return new DiagnosisReport(analysis.diagnosis()).summary();
         }
 
         @Override

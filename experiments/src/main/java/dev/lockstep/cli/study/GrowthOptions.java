@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 final class GrowthOptions {
 
     private static final List<String> OWN = List.of("--growth", "--condition", "--links", "--budget");
-    private static final List<String> SHARED = List.of("--protocol", "--set", "--json", "--report");
+    private static final List<String> SHARED = List.of("--protocol", "--set", "--json", "--report", "--summary");
 
     @Option(
             names = "--growth",
@@ -85,7 +85,11 @@ final class GrowthOptions {
         session.status("growth   " + planned.size() + (planned.size() == 1 ? " row" : " rows") + " x 3 runs");
         List<GrowthRow> rows = measure(session, planned);
         GrowthReport report = new GrowthReport(rows, planned.size(), watch.wallSeconds());
-        session.print(report::toJson, report::print);
+        if (session.isJson()) {
+            session.printJson(report.toJson());
+        } else {
+            session.printText(report.summary(), report::print);
+        }
         session.writeReport(report::page);
         if (report.hasFailed()) {
             return ExitCode.FAILED;

@@ -54,7 +54,7 @@ public final class MergeCommand extends Subcommand {
     private final ThresholdOption thresholds = new ThresholdOption();
 
     public MergeCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.REPORT);
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class SaturateCommand extends Subcommand {
     private Workers workers = new Workers();
 
     public SaturateCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -127,8 +127,10 @@ public final class SaturateCommand extends Subcommand {
             undecided.putInto(object);
             session.printJson(object);
         } else {
-            shown.print(session.out());
-            undecided.print(session.out());
+            session.printText(undecided.summary(shown.summary()), out -> {
+                shown.print(out);
+                undecided.print(out);
+            });
         }
 
         session.writeReport(command -> undecided.on(SaturationPage.of(result, command)));
@@ -138,9 +140,9 @@ public final class SaturateCommand extends Subcommand {
 
         PrintStream stream = session.messages();
         Path file = failure.capsule().write(Path.of(""));
+        stream.println("A CHECK FAILED");
         stream.println(failure.getMessage());
         stream.println(failure.capsule().violation().text());
-        stream.println("A CHECK FAILED");
         session.printReplay(file);
 
         return ExitCode.FAILED;

@@ -2,6 +2,7 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
@@ -23,6 +24,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -191,8 +193,14 @@ final class ScorecardOptions {
         }
         session.fingerprint(result.fingerprint());
         ScorecardReport report = new ScorecardReport(result);
-        session.print(report::toJson, report::print);
-        result.writeCapsules(directory).stream().findFirst().ifPresent(session::printReplay);
+        Optional<Path> capsule = result.writeCapsules(directory).stream().findFirst();
+        if (session.isJson()) {
+            session.printJson(report.toJson());
+            capsule.ifPresent(session::printReplay);
+        } else {
+            session.printText(
+                    report.lead().findings(capsule.map(Failures::replayLines).orElse(List.of())), report::print);
+        }
         session.writeReport(report::page);
         return result.held() ? ExitCode.HELD : ExitCode.FAILED;
     }

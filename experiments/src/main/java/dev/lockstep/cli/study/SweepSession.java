@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.history.DuckDbLibrary;
@@ -24,6 +25,7 @@ import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -187,17 +189,22 @@ final class SweepSession {
     }
 
     private void report(SweepResult result, double wallSeconds) {
-        session.print(
-                () -> thresholds.inJson(collector.toJson(result, wallSeconds)),
-                out -> collector.print(out, result, wallSeconds));
+        PrintStream stream = session.messages();
+        List<String> replay =
+                collector.firstCapsule().map(Failures::replayLines).orElse(List.of());
+        if (session.isJson()) {
+            session.printJson(thresholds.inJson(collector.toJson(result, wallSeconds)));
+            thresholds.print(stream);
+            replay.forEach(stream::println);
+        } else {
+            session.printText(
+                    collector.summary(result, wallSeconds, thresholds, replay),
+                    out -> collector.print(out, result, wallSeconds));
+        }
         if (!result.isComplete()) {
             session.status(
                     "interrupted: " + result.runs() + " of " + execution.plan().runs() + " runs");
         }
-        PrintStream stream = session.messages();
-        thresholds.print(stream);
-
-        collector.firstCapsule().ifPresent(session::printReplay);
         output.write(result, stream);
         session.writeReport(command -> collector.page(result, thresholds, wallSeconds, command));
     }

@@ -2,6 +2,7 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
@@ -122,7 +123,7 @@ public final class TuneCommand extends Subcommand {
     private Workers workers = new Workers();
 
     public TuneCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -196,19 +197,25 @@ public final class TuneCommand extends Subcommand {
     private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
         ParameterEffects effects = tuner.effects();
         TuningReport text = new TuningReport(tuning, effects);
+        List<String> failures = failureLines(tuning.failures(), tuner.failedSettings());
         if (session.isJson()) {
             Map<String, Object> object = new LinkedHashMap<>(text.toJson());
             object.put("runs", tuner.runs());
             undecided.putInto(object);
             session.printJson(object);
+            failures.forEach(session.messages()::println);
+            printFailedVerdict(tuning, session.messages());
         } else {
-            text.print(session.out());
-            session.out().println("runs in total, including any probes, sample and validation: " + tuner.runs());
-            undecided.print(session.out());
+            session.printText(undecided.summary(text.summary().findings(failures)), out -> {
+                text.print(out);
+                out.println("runs in total, including any probes, sample and validation: " + tuner.runs());
+                undecided.print(out);
+                printFailedVerdict(tuning, out);
+            });
         }
 
         session.writeReport(command -> undecided.on(TuningPage.of(tuning, effects, command)));
-        printFailures(tuning.failures(), tuner.failedSettings());
+
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             return ExitCode.INTERRUPTED;
         }
@@ -220,19 +227,25 @@ public final class TuneCommand extends Subcommand {
         return tuning.failures().isEmpty() && tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
-    private void printFailures(List<Capsule> failures, List<Setting> settings) {
-        PrintStream stream = session.messages();
+    private static void printFailedVerdict(Tuning tuning, PrintStream out) {
+        if (!tuning.failures().isEmpty()) {
+            out.println("A CHECK FAILED in " + tuning.failures().size() + " runs");
+        }
+    }
+
+    /** Writes the capsule of the first failure, and describes them all. */
+    private static List<String> failureLines(List<Capsule> failures, List<Setting> settings) {
+        List<String> lines = new ArrayList<>();
         for (int i = 0; i < failures.size(); i++) {
             Capsule capsule = failures.get(i);
-            stream.println("seed " + capsule.seed() + ": " + capsule.violation().text());
+            lines.add("seed " + capsule.seed() + ": " + capsule.violation().text());
             if (!settings.get(i).assignments().isEmpty()) {
-                stream.println("  with " + String.join(" ", settings.get(i).assignments()));
+                lines.add("  with " + String.join(" ", settings.get(i).assignments()));
+            }
+            if (i == 0) {
+                lines.addAll(Failures.replayLines(capsule.write(Path.of(""))));
             }
         }
-        if (!failures.isEmpty()) {
-            Path file = failures.get(0).write(Path.of(""));
-            stream.println("A CHECK FAILED in " + failures.size() + " runs");
-            session.printReplay(file);
-        }
+        return lines;
     }
 }

@@ -104,7 +104,7 @@ class ExploreCommandTest {
     @Test
     void checkOutcomesAddUpWhenAnExplorationIsResumed() {
         run("explore", "anti-entropy", "--seeds", "1..1", "--out", folder.toString());
-        assertThat(text(out)).containsPattern("linearizability +not run");
+        assertThat(text(out)).containsPattern("not enabled: .*linearizability");
         out.reset();
 
         run("explore", "anti-entropy", "--seeds", "1..2", "--out", folder.toString(), "--json");

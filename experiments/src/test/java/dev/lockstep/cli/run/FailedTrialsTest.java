@@ -65,7 +65,8 @@ class FailedTrialsTest {
         assertThat(text.exitCode).isEqualTo(1);
         assertThat(text.out)
                 .contains("seed " + seeds.get(0) + ": violation of node-failed at event ", summary)
-                .contains("\nA CHECK FAILED\ncapsule ");
+                .contains(summary + "capsule ")
+                .endsWith("\nA CHECK FAILED\n");
         assertThat(Files.readString(page)).contains(summary.strip());
         assertThat(capsules()).containsExactly("capsule-few-seed-" + seeds.get(0) + ".json");
     }

@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.report.TextTable;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class OutputCaptureTest {
 
     @Test
     void aPrintedTableStaysATableAndTheTerminalGetsItsText() {
-        ByteArrayOutputStream terminal = new ByteArrayOutputStream();
-        OutputCapture capture = new OutputCapture(new PrintStream(terminal, true, StandardCharsets.UTF_8));
+
+        OutputCapture capture = new OutputCapture();
         TextTable table = new TextTable().text("size").figures("time").row("3", "1 ± 2");
 
         capture.out().println("before");
@@ -28,7 +25,8 @@ class OutputCaptureTest {
                         table.toTable(),
                         new Prose("after"),
                         new Preformatted("", " a   1\n bb  2"));
-        assertThat(terminal.toString(StandardCharsets.UTF_8))
-                .isEqualToNormalizingNewlines("before\n" + table + "\nafter\n\n a   1\n bb  2\n");
+        assertThat(String.join("\n", capture.take()))
+                .isEqualToNormalizingNewlines("before\n" + table + "\nafter\n\n a   1\n bb  2");
+        assertThat(capture.take()).isEmpty();
     }
 }

@@ -122,7 +122,7 @@ class CompareCommandTest {
         assertThat(output.out)
                 .startsWith("compare   " + first + " | " + other + "   3 pairs of stored runs\n")
                 .contains("latencyP50Millis of " + other + " is ")
-                .endsWith("the sweeps differ in network.topology.mesh.delay: not set and 40ms\n");
+                .contains("the sweeps differ in network.topology.mesh.delay: not set and 40ms\n");
         Output json = run("compare", "--stored", first, other, "--json");
         assertThat(LockstepMapper.json().readTree(json.out).get("pairs").intValue())
                 .isEqualTo(3);

@@ -107,8 +107,10 @@ class SweepCommandTest {
                 .contains("cell 1 (options.breakAfter=100), seed 1: violation of answer-limit at event ")
                 .contains("and 10 more\nA CHECK FAILED in 30 of 60 runs\n");
         Path first = folder.resolve("capsules/capsule-echo-test-cell-1-seed-1.json");
-        assertThat(output.out.lines().reduce("", (before, last) -> last))
-                .startsWith("replay   ")
+        assertThat(output.out.lines().limit(10))
+                .filteredOn(line -> line.startsWith("replay   "))
+                .singleElement()
+                .asString()
                 .endsWith(" replay " + first);
         try (Stream<Path> capsules = Files.list(folder.resolve("capsules"))) {
             assertThat(capsules).hasSize(30);

@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.NodeOverride;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
@@ -128,7 +129,7 @@ final class LivenessChecks {
     private void addProgress() {
         Duration timeout = settings.watchdog();
         if (timeout == null) {
-            checks.skip(Watchdog.NAME, "checks.watchdog is not set");
+            checks.skip(Watchdog.NAME, NotEnabled.WATCHDOG.reason());
             return;
         }
         progress = new ProgressCheck(run, timeout, saturation);
@@ -173,11 +174,12 @@ final class LivenessChecks {
             convergence.forEach(check -> add(check, obstacle));
         }
         if (bounds.isEmpty()) {
-            checks.skip(Recovery.NAME, "checks.recovery is not set");
+            checks.skip(Recovery.NAME, NotEnabled.RECOVERY.reason());
         }
         if (convergence.isEmpty()) {
-            boolean needsHop = hop == null && run.cluster().kinds().isEmpty();
-            checks.skip(CONVERGENCE, needsHop ? "checks.synchronousHop is not set" : "the protocol declares none");
+            NotEnabled withoutHop =
+                    run.cluster().kinds().isEmpty() ? NotEnabled.SYNCHRONOUS_HOP : NotEnabled.APPLICATION;
+            checks.skip(CONVERGENCE, hop == null ? withoutHop.reason() : "the protocol declares none");
         }
     }
 

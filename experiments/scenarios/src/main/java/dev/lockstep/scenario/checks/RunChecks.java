@@ -18,6 +18,7 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.UndecidedChecks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class RunChecks {
 
     private static final String INVARIANTS = "invariants";
-
-    private static final String NO_CLIENTS = "there are no clients";
-    private static final List<String> OF_OPERATIONS =
-            List.of(ExternalSystem.FINAL_READS, LinearizableClients.NAME, Recovery.NAME, Watchdog.NAME);
 
     private final CheckedRun run;
     private final Checks settings;
@@ -192,9 +189,17 @@ public final class RunChecks {
 
     /** An application needs no clients, so advice on how to enable the checks of their operations would mislead. */
     private CheckLedger withoutClientAdvice(CheckLedger ledger) {
-        return run.cluster().kinds().isEmpty() || run.cluster().clients() > 0
-                ? ledger
-                : ledger.notRunBecause(NO_CLIENTS, OF_OPERATIONS);
+        if (run.cluster().kinds().isEmpty() || run.cluster().clients() > 0) {
+            return ledger;
+        }
+        List<String> unrequested = new ArrayList<>(List.of(ExternalSystem.FINAL_READS, Watchdog.NAME));
+        if (!settings.linearizability()) {
+            unrequested.add(LinearizableClients.NAME);
+        }
+        if (settings.recovery() == null) {
+            unrequested.add(Recovery.NAME);
+        }
+        return ledger.notRunBecause(NotEnabled.NO_CLIENTS.reason(), unrequested);
     }
 
     /** Returns the checks for the ledger. Most systems make no assertions, so their absence is not reported. */
@@ -231,7 +236,7 @@ public final class RunChecks {
         }
         if (invariants.isEmpty()) {
             checks.skip(
-                    INVARIANTS, settings.invariants() ? "the protocol declares none" : "checks.invariants is false");
+                    INVARIANTS, settings.invariants() ? "the protocol declares none" : NotEnabled.INVARIANTS.reason());
         }
         if (run.scenario().checksLinearizability()) {
             addOfProtocol(linearizability(), obstacle);
@@ -261,9 +266,9 @@ public final class RunChecks {
 
     private String whyNoLinearizability() {
         if (settings.hasSetLinearizability()) {
-            return "checks.linearizability is false";
+            return NotEnabled.LINEARIZABILITY.reason();
         }
-        return run.cluster().clients() == 0 ? NO_CLIENTS : "the protocol does not claim it";
+        return (run.cluster().clients() == 0 ? NotEnabled.NO_CLIENTS : NotEnabled.NOT_CLAIMED).reason();
     }
 
     private void add(Invariant check, @Nullable String obstacle) {

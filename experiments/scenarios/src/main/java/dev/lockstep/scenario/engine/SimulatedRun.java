@@ -180,6 +180,10 @@ public final class SimulatedRun {
         return components().measurements().replicaLag().overTime();
     }
 
+    public List<String> confounders() {
+        return collector().confounders(components().roleTimeline());
+    }
+
     public RoleTimeline roleTimeline() {
         return exposed().components().roleTimeline();
     }

@@ -6,13 +6,15 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.NotEnabled;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats check outcomes and verdicts for all commands. Scripts match the verdict lines, so their wording must not
@@ -63,18 +65,22 @@ public final class CheckText {
         };
     }
 
-    /** Returns one line per check, aligned under the label {@code checks}. */
+    /**
+     * Returns one line per enabled check and one for all the others, aligned under the label {@code checks}.
+     */
     public static List<String> lines(CheckSummary summary) {
-        List<Row> rows = rows(summary);
+        List<Row> rows = enabledRows(summary);
         int width = rows.stream().mapToInt(row -> row.check.length()).max().orElse(0);
-        List<String> lines = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         for (Row row : rows) {
-            lines.add(Strings.padEnd(lines.isEmpty() ? "checks" : "", 13, ' ')
-                    + Strings.padEnd(row.check, width + 2, ' ')
+            texts.add(Strings.padEnd(row.check, width + 2, ' ')
                     + row.outcome
                     + (row.examined.isEmpty() ? "" : " (" + row.examined + ")")
                     + (row.reason.isEmpty() ? "" : ": " + row.reason));
         }
+        notEnabled(summary).ifPresent(row -> texts.add(row.outcome + ": " + row.check));
+        List<String> lines = new ArrayList<>();
+        texts.forEach(text -> lines.add(Strings.padEnd(lines.isEmpty() ? "checks" : "", 13, ' ') + text));
         return lines;
     }
 
@@ -82,19 +88,36 @@ public final class CheckText {
     public record Row(String check, String outcome, String examined, String reason) {}
 
     /**
-     * Returns one row per check, the most severe first. The reason of a failed check is empty, because reports print
+     * Returns one row per enabled check, the most severe first, and one for all the others. The reason of a failed check is empty, because reports print
      * its violation separately.
      */
     public static List<Row> rows(CheckSummary summary) {
+        return Stream.concat(enabledRows(summary).stream(), notEnabled(summary).stream())
+                .toList();
+    }
+
+    /** Returns the row of the checks that no run requested, if there are any. */
+    public static Optional<Row> notEnabled(CheckSummary summary) {
+        List<CheckSummary.Total> checks =
+                summary.checks().stream().filter(NotEnabled::inEveryRun).toList();
+        String names = checks.stream().map(CheckSummary.Total::name).collect(Collectors.joining(", "));
+        String reasons =
+                checks.stream().map(CheckSummary.Total::reason).distinct().collect(Collectors.joining("; "));
+        return checks.isEmpty() ? Optional.empty() : Optional.of(new Row(names, "not enabled", "", reasons));
+    }
+
+    private static List<Row> enabledRows(CheckSummary summary) {
         return summary.checks().stream()
+                .filter(check -> !NotEnabled.inEveryRun(check))
                 .sorted(Comparator.comparing(check -> check.runs().status()))
                 .map(check -> new Row(
                         check.name(),
                         isKnownFailure(check.name())
                                 ? occurrences(check.runs())
-                                : outcome(check.runs(), summary.runs().total()),
+                                : outcome(check, summary.runs().total()),
                         examined(check),
                         check.runs().failed() > 0
+                                        || NotEnabled.includes(check.reason())
                                         || (isKnownFailure(check.name())
                                                 && check.runs().undecided() > 0)
                                 ? ""
@@ -102,14 +125,35 @@ public final class CheckText {
                 .toList();
     }
 
-    private static String outcome(CheckSummary.Counts runs, long allRuns) {
-        if (runs.with(runs.status()) == allRuns) {
-            return runs.status().text();
+    /**
+     * Counts outcomes among the runs in which the check ran. A check may apply to some protocols or cells only, and a
+     * fraction of all runs would read as if it had failed in the others.
+     */
+    private static String outcome(CheckSummary.Total check, long allRuns) {
+        CheckSummary.Counts runs = check.runs();
+        CheckStatus worst = runs.status();
+        if (worst == CheckStatus.NOT_RUN || runs.with(worst) == allRuns) {
+            return worst.text();
         }
-        return Arrays.stream(CheckStatus.values())
-                .filter(status -> runs.with(status) > 0)
-                .map(status -> String.format(Locale.ROOT, "%s in %,d", status.text(), runs.with(status)))
-                .collect(Collectors.joining(", ", "", String.format(Locale.ROOT, " of %,d runs", allRuns)));
+        long ran = runs.total() - runs.notRun();
+        String among = ran == 1
+                ? "the only run"
+                : String.format(
+                        Locale.ROOT,
+                        worst == CheckStatus.PASSED ? "all %2$,d runs" : "%,d of %,d runs",
+                        runs.with(worst),
+                        ran);
+        StringBuilder text =
+                new StringBuilder(worst.text() + " in " + among + (ran < allRuns ? " that checked it" : ""));
+        for (CheckStatus status : List.of(CheckStatus.UNDECIDED, CheckStatus.PASSED)) {
+            if (status != worst && runs.with(status) > 0) {
+                text.append(String.format(Locale.ROOT, ", %s in %,d", status.text(), runs.with(status)));
+            }
+        }
+        if (runs.notRun() > 0 && !NotEnabled.includes(check.reason())) {
+            text.append(String.format(Locale.ROOT, "; not run in %,d more", runs.notRun()));
+        }
+        return text.toString();
     }
 
     /** Returns the lines of the known failures alone. */

@@ -24,6 +24,7 @@ import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RoleTimeline;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
@@ -164,6 +165,11 @@ public final class ResultCollector {
                 .map(slow -> slow.during(faultsDuring(slow, result.faults)))
                 .toList();
         return result.build();
+    }
+
+    /** Implements {@code Run.confounders}. */
+    public List<String> confounders(RoleTimeline roles) {
+        return Confounders.of(measurements.clientMeasure().tenths(fromNanos(), untilNanos()), roles, windows);
     }
 
     /** Returns the violation of a ledger, annotated with the faults that exceeded the protocol's fault model. */

@@ -12,6 +12,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -163,8 +164,36 @@ class CheckLedgerTest {
 
             assertThat(CheckText.lines(summary))
                     .containsExactly(
-                            "checks       x  undecided in 2, passed in 1, not run in 1 of 4 runs (reads: 7): b");
+                            "checks       x  undecided in 2 of 3 runs that checked it, passed in 1; not run in 1 more (reads: 7): b");
         }
+    }
+
+    @Test
+    void aCheckOfSomeRunsHasPassedInAllThatCheckedIt() {
+        CheckResult passed = new CheckResult("x", PASSED, null, "", "");
+        CheckSummary some =
+                CheckSummary.of(List.of(passed)).plus(List.of(passed)).plus(List.of());
+
+        assertThat(CheckText.lines(some)).containsExactly("checks       x  passed in all 2 runs that checked it");
+        assertThat(CheckText.lines(some.plus(List.of(notRun("x", NotEnabled.RECOVERY.reason())))))
+                .isEqualTo(CheckText.lines(some));
+        assertThat(CheckText.lines(some.plus(List.of(notRun("x", "nothing was owed")))))
+                .containsExactly(
+                        "checks       x  passed in all 2 runs that checked it; not run in 1 more: nothing was owed");
+    }
+
+    @Test
+    void checksThatNoRunRequestedShareALine() {
+        String unset = NotEnabled.RECOVERY.reason();
+        CheckSummary summary = CheckSummary.of(List.of(notRun("a", unset), notRun("b", unset), notRun("c", unset)))
+                .plus(List.of(notRun("b", "there were no reads")));
+
+        assertThat(CheckText.lines(summary))
+                .containsExactly("checks       b  not run: there were no reads", "             not enabled: a, c");
+    }
+
+    private static CheckResult notRun(String name, String reason) {
+        return new CheckResult(name, NOT_RUN, null, "", reason);
     }
 
     @Test

@@ -1,0 +1,128 @@
+package dev.lockstep.report;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.threshold.Thresholds;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * What text output leads with: the verdict, then the findings, then the main results.
+ *
+ * <p>Scripts count and extract lines. A line of the summary is therefore moved out of the details that follow it. Only
+ * the verdict is repeated, because scripts also read it from the last line.
+ */
+@Internal
+public final class Summary {
+
+    private static final String CROSSED = "A THRESHOLD WAS CROSSED";
+
+    private final List<String> verdicts = new ArrayList<>();
+    private final List<String> findings = new ArrayList<>();
+    private final List<String> results = new ArrayList<>();
+    private boolean isThresholdCrossed;
+
+    /** Returns a summary with the verdict of several runs, and the enabled checks that did not pass in all of them. */
+    public static Summary of(CheckSummary checks) {
+        return new Summary().verdict(Verdicts.of(checks, "runs").text()).checks(checks);
+    }
+
+    /** Adds a verdict below those added before. */
+    public Summary verdict(String verdict) {
+        verdicts.add(verdict);
+        return this;
+    }
+
+    /** Adds violations, undecided checks, or the commands that replay a failure. */
+    public Summary findings(List<String> lines) {
+        lines.forEach(text -> text.lines().forEach(findings::add));
+        return this;
+    }
+
+    /** Adds the outcome of each threshold to the findings. */
+    public Summary thresholds(Thresholds thresholds) {
+        isThresholdCrossed = !thresholds.areKept();
+        return findings(linesOf(thresholds::print));
+    }
+
+    /** Adds the enabled checks that failed, are undecided or did not run. */
+    Summary checks(CheckSummary checks) {
+        return results(RunSummary.notPassed(checks));
+    }
+
+    /** Adds main results. An empty string is a blank line. */
+    public Summary results(List<String> lines) {
+        lines.forEach(text -> (text + "\n").lines().forEach(results::add));
+        return this;
+    }
+
+    /** Adds a table to the main results, between blank lines. */
+    Summary results(TextTable table) {
+        return table.isEmpty() ? this : results(List.of("", table.toString(), ""));
+    }
+
+    /** Adds the results of a command. Its own verdict comes first, so that "all checks held" does not overrule it. */
+    public Summary with(Summary command) {
+        isThresholdCrossed |= command.isThresholdCrossed;
+        verdicts.addAll(0, command.verdicts);
+        findings.addAll(command.findings);
+        results.addAll(command.results);
+        return this;
+    }
+
+    /** Returns the lines. A crossed threshold fails the command, so it precedes "all checks held". */
+    public List<String> lines() {
+        List<String> opening = isThresholdCrossed ? List.of("", CROSSED) : List.of("");
+        return withSingleGaps(Stream.of(opening, verdicts, findings, results)
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    /** Prints the summary alone. */
+    public void print(PrintStream out) {
+        lines().forEach(out::println);
+    }
+
+    /** Prints the summary, and then the lines of the details that it does not contain. */
+    public void printBefore(Consumer<PrintStream> details, PrintStream out) {
+        Multiset<String> moved = HashMultiset.create(findings);
+        moved.addAll(results);
+        List<String> all = new ArrayList<>(lines());
+        all.add("");
+        for (String line : linesOf(details)) {
+            if (line.isEmpty() || !moved.remove(line)) {
+                all.add(line);
+            }
+        }
+        if (isThresholdCrossed) {
+            all.add(CROSSED);
+        }
+        withSingleGaps(all).forEach(out::println);
+    }
+
+    /** Returns the lines that a printer prints. */
+    public static List<String> linesOf(Consumer<PrintStream> printer) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        printer.accept(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        return bytes.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Removes each blank line that is the last, or is followed by another. */
+    private static List<String> withSingleGaps(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            if (!lines.get(i).isEmpty()
+                    || (i + 1 < lines.size() && !lines.get(i + 1).isEmpty())) {
+                kept.add(lines.get(i));
+            }
+        }
+        return kept;
+    }
+}
