@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scenario the name of the scenario
  * @param experiment the experiment's own parameters, or null if it has none
- * @param seed the seed of the first trial; the others use consecutive seeds
+ * @param seed the seed of the first trial; the others use consecutive seeds, unless the user listed them
  * @param trials the number of trials that ran
  * @param fingerprint the chained fingerprint of all trials, as 16 hexadecimal digits
  * @param events the total number of events
@@ -237,7 +237,7 @@ public record TrialsReport(
 
     /** Prints the verdict, then all tables, and the verdict again as the last line. */
     public void print(PrintStream out) {
-        lead().printBefore(this::printTables, out);
+        lead().printBefore(tables -> printTables(tables, null), out);
     }
 
     /** Returns the summary that precedes the tables. */
@@ -246,13 +246,13 @@ public record TrialsReport(
         return RunSummary.of(this, RunSummary.UNABRIDGED);
     }
 
-    /** Prints all tables, and the verdict last. */
+    /** Prints all tables, and the verdict last. The seeds are those of a list, or consecutive if that is null. */
     @Internal
-    public void printTables(PrintStream out) {
-        content(MetricRegistry.common()).print(out);
+    public void printTables(PrintStream out, @Nullable String seeds) {
+        content(MetricRegistry.common(), seeds).print(out);
     }
 
-    Report content(MetricRegistry metrics) {
+    Report content(MetricRegistry metrics, @Nullable String seeds) {
         MetricLabels labels = new MetricLabels(metrics);
         Report report =
                 new Report(Report.RESULT, Report.CHECKS, "Measured").highlights(() -> RunHeadlines.of(this, metrics));
@@ -266,7 +266,7 @@ public record TrialsReport(
                     .toList()));
             report.section("Measured").table(percentileTable());
         }
-        report.section(Report.CHECKS).gap().checks(checks).cost(cost());
+        report.section(Report.CHECKS).gap().checks(checks).cost(cost(seeds));
         return report.findings(failureLines()).findings(undecidedLines()).verdict(verdict());
     }
 
@@ -334,16 +334,17 @@ public record TrialsReport(
     }
 
     /** Returns the cost and fingerprint of the trials. */
-    private Facts cost() {
+    private Facts cost(@Nullable String seeds) {
         return Facts.of(
                 new Fact(
                         "trials",
                         String.format(
                                 Locale.ROOT,
-                                "%,d, seeds %d to %d; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
+                                "%,d, %s; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
                                 trials,
-                                seed,
-                                seed + trials - 1,
+                                seeds == null
+                                        ? "seeds " + seed + " to " + (seed + trials - 1)
+                                        : "from the seeds " + seeds,
                                 virtualSeconds,
                                 wallSeconds,
                                 cpuSeconds)),

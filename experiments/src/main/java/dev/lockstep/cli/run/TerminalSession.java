@@ -33,6 +33,7 @@ import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.ProgressForecast;
+import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.PrintStream;
@@ -62,8 +63,7 @@ final class TerminalSession implements ExperimentSession {
     private final CommandSession session;
     private final Scenario scenario;
     private final @Nullable Record parameters;
-    private final long seed;
-    private final int trials;
+    private final Seeds seeds;
     private final boolean json;
     private final RunArtifacts artifacts;
     private final Thresholds thresholds;
@@ -106,15 +106,13 @@ final class TerminalSession implements ExperimentSession {
             CommandSession session,
             Scenario scenario,
             @Nullable Record parameters,
-            long seed,
-            int trials,
+            Seeds seeds,
             RunArtifacts artifacts,
             Thresholds thresholds) {
         this.session = session;
         this.scenario = scenario;
         this.parameters = parameters;
-        this.seed = seed;
-        this.trials = trials;
+        this.seeds = seeds;
         this.json = session.isJson();
         this.artifacts = artifacts;
         this.thresholds = thresholds;
@@ -161,7 +159,7 @@ final class TerminalSession implements ExperimentSession {
     }
 
     void printHeading() {
-        printLine("seed " + seed + "   scenario " + scenario.name());
+        printLine("seed " + seed() + "   scenario " + scenario.name());
         if (isSummary) {
             printNotes(scenario.notes().stream().map(note -> "note: " + note).toList());
         } else if (!json) {
@@ -217,12 +215,22 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public long seed() {
-        return seed;
+        return seeds.at(0);
+    }
+
+    @Override
+    public long seedOfTrial(int index) {
+        return index < seeds.count() ? seeds.at(index) : seeds.others().at(0) + (index - seeds.count());
+    }
+
+    /** Returns the seeds as text if the first seed and the number of trials do not imply them. */
+    private @Nullable String listedSeeds() {
+        return seeds.text().contains(",") ? seeds.text() : null;
     }
 
     @Override
     public int trials() {
-        return trials;
+        return seeds.count();
     }
 
     @Override
@@ -313,7 +321,7 @@ final class TerminalSession implements ExperimentSession {
             while (!artifacts.isPropertyViolated() && (submitted < count || pool.pending() > 0)) {
                 if (submitted < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
                     Trial trial = trialOf.apply(submitted);
-                    long trialSeed = seed + submitted++;
+                    long trialSeed = seedOfTrial(submitted++);
                     pool.submit(() -> {
                         try (ProgressForecast.Followed position = follow(forecast, trial.scenario())) {
                             return runTrial(trial, trialSeed, position);
@@ -396,10 +404,11 @@ final class TerminalSession implements ExperimentSession {
         plottedTrial =
                 results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
         if (json) {
-            printJson(report);
+            String listed = listedSeeds();
+            printJson(listed == null ? report : new ExtendedObject(report, "seeds", listed));
         } else {
             printNotes(FaultNotes.of(noteCounts));
-            waiting = new Reported(report::summary, report::lead, report::printTables);
+            waiting = new Reported(report::summary, report::lead, out -> report.printTables(out, listedSeeds()));
         }
     }
 
@@ -422,9 +431,9 @@ final class TerminalSession implements ExperimentSession {
             return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
         }
         Page page = shownTrials == null
-                ? ExperimentPage.of(scenario, seed, capture.blocks(), checks, thresholds, command)
+                ? ExperimentPage.of(scenario, seed(), capture.blocks(), checks, thresholds, command)
                 : ExperimentPage.extend(
-                        TrialsPage.of(scenario, shownTrials, plottedTrial, thresholds, command),
+                        TrialsPage.of(scenario, shownTrials, listedSeeds(), plottedTrial, thresholds, command),
                         capture.blocks(),
                         checks,
                         shownTrials.trials());
