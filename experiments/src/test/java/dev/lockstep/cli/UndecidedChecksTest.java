@@ -67,7 +67,8 @@ class UndecidedChecksTest {
         Output output = execute("run", scenario, "--set", "checks.undecided=FAIL", "--out", folder.toString());
 
         assertThat(output.exitCode).isEqualTo(1);
-        assertThat(output.out).contains("violation of never-marked at event ", "checks.undecided=FAIL\nA CHECK FAILED");
+        assertThat(output.out)
+                .contains("A CHECK FAILED\nviolation of never-marked at event ", "checks.undecided=FAIL\n");
         assertThat(execute("replay", folder.resolve("capsule-open-seed-1.json").toString()).out)
                 .contains("\nreproduced: undecided for key 7");
     }

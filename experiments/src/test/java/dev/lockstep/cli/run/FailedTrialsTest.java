@@ -66,7 +66,7 @@ class FailedTrialsTest {
         assertThat(text.out)
                 .contains("seed " + seeds.get(0) + ": violation of node-failed at event ", summary)
                 .contains(summary + "capsule ")
-                .endsWith("\nA CHECK FAILED\n");
+                .contains("\nA CHECK FAILED\nreport ");
         assertThat(Files.readString(page)).contains(summary.strip());
         assertThat(capsules()).containsExactly("capsule-few-seed-" + seeds.get(0) + ".json");
     }
