@@ -235,14 +235,20 @@ public record TrialsReport(
                 checks);
     }
 
-    /** Prints the report as text. */
+    /** Prints the verdict, then all tables, and the verdict again as the last line. */
     public void print(PrintStream out) {
-        print(out, null);
+        lead().printBefore(tables -> printTables(tables, null), out);
     }
 
-    /** Prints the report of trials whose seeds are those of a list, or consecutive if that is null. */
+    /** Returns the summary that precedes the tables. */
     @Internal
-    public void print(PrintStream out, @Nullable String seeds) {
+    public Summary lead() {
+        return RunSummary.of(this, RunSummary.UNABRIDGED);
+    }
+
+    /** Prints all tables, and the verdict last. The seeds are those of a list, or consecutive if that is null. */
+    @Internal
+    public void printTables(PrintStream out, @Nullable String seeds) {
         content(MetricRegistry.common(), seeds).print(out);
     }
 
@@ -286,10 +292,10 @@ public record TrialsReport(
         return lines;
     }
 
-    /** Prints the verdict and the main metrics, within the same limits as {@link RunReport#printSummary}. */
+    /** Returns the verdict and the main metrics, within the same limits as {@link RunReport#summary}. */
     @Internal
-    public void printSummary(PrintStream out, int maxLines) {
-        RunSummary.lines(this, maxLines).forEach(out::println);
+    public Summary summary(int maxLines) {
+        return RunSummary.of(this, maxLines);
     }
 
     /** Returns the experiment's own metrics, then the client-visible ones, then the rest. */

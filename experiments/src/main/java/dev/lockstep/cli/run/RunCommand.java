@@ -77,7 +77,7 @@ public final class RunCommand extends Subcommand implements Watchable {
 
     @Option(
             names = "--verbose",
-            description = "Print all tables instead of a summary. Default when output is piped or redirected.")
+            description = "Print all tables after the summary. Default when output is piped or redirected.")
     private boolean verbose;
 
     @Option(
@@ -90,7 +90,7 @@ public final class RunCommand extends Subcommand implements Watchable {
     private final PictureOption picture = new PictureOption();
 
     public RunCommand(Terminal terminal) {
-        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
+        super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
@@ -112,6 +112,9 @@ public final class RunCommand extends Subcommand implements Watchable {
     private void validateOptions() {
         if (parallel != null) {
             OptionValues.requirePositive("--parallel", parallel);
+        }
+        if (verbose && session.isSummary()) {
+            throw new InvalidInputException("--summary cannot be combined with --verbose");
         }
         picture.validate();
     }
@@ -152,7 +155,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         if (parallel != null) {
             experiment.parallel(parallel);
         }
-        if (session.isInteractive() && !verbose) {
+        if (session.isSummary() || (session.isInteractive() && !verbose)) {
             experiment.summarize(session.reportFiles().size() + picture.files().size());
         }
         if (compilers != null) {
@@ -168,7 +171,12 @@ public final class RunCommand extends Subcommand implements Watchable {
         } else {
             experiment.printHeading();
         }
-        entry.run(experiment);
+        try {
+            entry.run(experiment);
+        } catch (RuntimeException | Error e) {
+            experiment.release();
+            throw e;
+        }
         int exitCode = experiment.finish();
         session.writeReport(experiment::page);
         RunArtifacts.Shown shown = artifacts.shown();
