@@ -6,43 +6,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ManualLinksTest {
 
-    static List<Page> pages() {
-        return Page.all();
+    private static final Path ROOT = Path.of("..");
+
+    @Test
+    void everyLinkAndEveryPathIntoTheManualLeadsToAFileAndToAHeadingInIt() throws IOException {
+        assertThat(DeadLinks.in(ROOT)).isEmpty();
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
-    void aLinkLeadsToAFileAndToAHeadingInIt(Page page) {
-        for (String link : page.links()) {
-            if (!link.matches("https?://.*")) {
-                String[] parts = link.split("#", 2);
-                Path target = parts[0].isEmpty()
-                        ? page.file()
-                        : page.file().resolveSibling(parts[0]).normalize();
-                assertThat(target).as(link).exists();
-                if (parts.length == 2) {
-                    assertThat(Page.read(target).anchors()).as(link).contains(parts[1]);
-                }
-            }
-        }
+    @CsvSource(delimiter = '|', textBlock = """
+            examples/README.md | [a](%s) | ../docs/page.md | ../docs/gone.md
+            examples/README.md | [a](%s) | ../docs/page.md#a-b | ../docs/page.md#b
+            README.md | [a](%s) | docs | #bottom
+            notebooks/a.ipynb | {"cells": [{"cell_type": "markdown", "source": ["[a](%s)"]}]} | ../docs/page.md | gone.ipynb
+            notebooks/a.ipynb | {"cells": [{"cell_type": "markdown", "source": "[a](%s)"}]} | ../docs/page.md | gone.ipynb
+            src/main/java/A.java | fail("see %s."); | docs/page.md | docs/gone.md
+            src/main/java/A.java | fail("see %s."); | docs/page.md#a-b | docs/page.md#b
+            init/README.md.template | See `%s`. | docs/page.md | docs/guide/page.md
+            .ci/run | cat "$installed/%s" | docs/page.md | docs/gone.md
+            pom.xml | <!-- %s --> | docs/page.md | docs/gone.md
+            scenario.yaml | 'name: a # %s' | https://a.test/docs/b | docs/gone.md
+            """)
+    void aPlantedDeadReferenceIsFound(String name, String text, String live, String dead, @TempDir Path root)
+            throws IOException {
+        write(root.resolve("docs/page.md"), "## A `b`");
+        write(root.resolve("module/target/copy.md"), "[a](gone.md)");
+        write(root.resolve("src/test/resources/released/README.md"), "[a](gone.md)");
+
+        write(root.resolve(name), text.formatted(live));
+        assertThat(DeadLinks.in(root)).isEmpty();
+
+        write(root.resolve(name), text.formatted(dead));
+        assertThat(DeadLinks.in(root)).containsExactly(name + ": " + dead);
     }
 
     @ParameterizedTest
     @EnumSource(FaultType.class)
     void theTableOfFaultsHasARowForEachKind(FaultType type) {
-        assertThat(Page.all().get(0).file().resolveSibling("docs/reference/faults.md"))
-                .content(UTF_8)
-                .contains("\n| `" + type.key() + ": {");
+        assertThat(ROOT.resolve("docs/reference/faults.md")).content(UTF_8).contains("\n| `" + type.key() + ": {");
     }
 
     @Test
@@ -52,15 +66,23 @@ class ManualLinksTest {
                 .map(method -> "`" + method.getName() + "`")
                 .toList();
 
-        assertThat(Page.all().get(0).file().resolveSibling("docs/reference/scenarios.md"))
-                .content(UTF_8)
-                .contains(names);
+        assertThat(ROOT.resolve("docs/reference/scenarios.md")).content(UTF_8).contains(names);
     }
 
     @Test
-    void theReadmeNamesEachPageOfTheManual() {
-        List<Page> pages = Page.all();
-        List<String> others = pages.stream().skip(1).map(Page::name).toList();
-        assertThat(pages.get(0).links()).containsAll(others);
+    void theContentsLinkToEveryPageOfTheManual() {
+        Page contents = Page.read(ROOT.resolve("docs/README.md"));
+        List<Path> linked = contents.links().stream()
+                .filter(link -> !link.matches("https?://.*"))
+                .map(link -> contents.file().resolveSibling(link.replaceFirst("#.*", "")))
+                .toList();
+
+        assertThat(Page.all().stream().map(Page::file).filter(file -> !file.endsWith("README.md")))
+                .isSubsetOf(linked);
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 }
