@@ -211,6 +211,7 @@
         <jupyter.directory>${maven.multiModuleProjectDirectory}/target/jupyter</jupyter.directory>
         <jupyter.install>apt-get install -y --no-install-recommends jupyter-nbconvert python3-nbclient jupyter-client</jupyter.install>
         <notebooks>notebooks/*.ipynb</notebooks>
+        <notebooks.format>html</notebooks.format>
         <jupyter.kernel>${jupyter.directory}/kernels/lockstep</jupyter.kernel>
       </properties>
       <build>
@@ -291,7 +292,7 @@
                 </goals>
                 <configuration>
                   <executable>jupyter-nbconvert</executable>
-                  <commandlineArgs>--to html --execute --ExecutePreprocessor.timeout=300 --output-dir=target/notebooks ${notebooks}</commandlineArgs>
+                  <commandlineArgs>--to ${notebooks.format} --execute --ExecutePreprocessor.timeout=300 --output-dir=target/notebooks ${notebooks}</commandlineArgs>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
                   <environmentVariables>
                     <JUPYTER_PATH>${jupyter.directory}</JUPYTER_PATH>

@@ -38,6 +38,8 @@ jobs:
             25
             17
           cache: maven
+      - if: matrix.part == 'site'
+        uses: mamba-org/setup-micromamba@v2
       - run: .ci/run --full ${{ matrix.part }}
       - if: matrix.part == 'standard'
         uses: actions/upload-artifact@v5

@@ -53,6 +53,11 @@
         <include>experiments/studies/src/main/resources/dev/lockstep/bench/standard-suite.yaml</include>
         <include>experiments/server/src/main/resources/dev/lockstep/server/services/*.yaml</include>
       </includes>
+      <!-- The site is built from a checkout. -->
+      <excludes>
+        <exclude>docs/build-site</exclude>
+        <exclude>docs/resources/**</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
       <directory>src/main/zip</directory>
