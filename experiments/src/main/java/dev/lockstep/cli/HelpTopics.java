@@ -53,8 +53,7 @@ final class HelpTopics {
         for (ListCommand.Topic topic : ListCommand.Topic.values()) {
             if (topic != ListCommand.Topic.FAULTS) {
                 String kind = topic.word().replaceFirst("s$", "");
-                ListCommand.items(topic)
-                        .forEach(item -> declare(List.of(item.name()), kind, List.of(item.description())));
+                ListCommand.items(topic).forEach(item -> declare(List.of(item.name()), kind, describe(topic, item)));
             }
         }
         LockstepMapper.json()
@@ -62,6 +61,17 @@ final class HelpTopics {
                 .path("metrics")
                 .forEach(this::addMetric);
         Protocols.all().forEach(this::addChecks);
+    }
+
+    private List<String> describe(ListCommand.Topic topic, ListCommand.Item item) {
+        List<String> names = fields.values().stream()
+                .filter(field -> topic == ListCommand.Topic.PROTOCOLS && field.protocol().equals(item.name()))
+                .map(field -> field.path().get(0))
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? List.of(item.description())
+                : List.of(item.description(), "options: " + String.join(", ", names));
     }
 
     /** Returns a command and all commands below it. */

@@ -134,6 +134,8 @@ class HelpTopicsTest {
         "seeds,--seeds (command-line option),sweep",
         "electionTimeout,options.electionTimeoutMin (option of raft),raft.md",
         "options.reads.mode,READ_INDEX,raft.md",
+ "raft,heartbeatInterval,raft.md",
+ "undecided,reached no conclusion,checking.md",
         "network.loss,probability,network.md",
         "faults[0].crash.restartAfter,faults.crash.restartAfter,faults.md",
         "linearizability,linearizability,checking.md",
