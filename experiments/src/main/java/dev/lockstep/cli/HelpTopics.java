@@ -65,7 +65,8 @@ final class HelpTopics {
 
     private List<String> describe(ListCommand.Topic topic, ListCommand.Item item) {
         List<String> names = fields.values().stream()
-                .filter(field -> topic == ListCommand.Topic.PROTOCOLS && field.protocol().equals(item.name()))
+                .filter(field ->
+                        topic == ListCommand.Topic.PROTOCOLS && field.protocol().equals(item.name()))
                 .map(field -> field.path().get(0))
                 .distinct()
                 .toList();

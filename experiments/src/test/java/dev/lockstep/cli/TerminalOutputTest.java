@@ -106,10 +106,23 @@ class TerminalOutputTest {
 
         assertThat(lines.get(1)).startsWith("A CHECK FAILED");
         assertThat(lines).filteredOn(line -> line.contains("violation of")).containsExactly(lines.get(2));
+        assertThat(lines.get(3)).as("a continuation of the violation").doesNotStartWith(" ");
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("replay "))
                 .hasSize(1)
                 .isSubsetOf(lines.subList(0, 14));
+    }
+
+    @Test
+    void aSummaryNamesTheListedSeeds() {
+        assertThat(execute(false, 0, "run " + SMALL + " --summary --seeds 1,5")).contains("2, from the seeds 1,5");
+    }
+
+    @Test
+    void aSaturationSearchThatMeetsNoBoundOpensWithThat() {
+        assertThat(execute(
+                        false, 1, "saturate " + SMALL + " --seeds 1 --most 200 --threshold latency.p50<0ms --summary"))
+                .containsSubsequence("NO LOAD MEETS THE BOUNDS", "no check failed");
     }
 
     @Test

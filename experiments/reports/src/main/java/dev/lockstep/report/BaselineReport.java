@@ -11,6 +11,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import java.io.PrintStream;
@@ -48,15 +49,16 @@ public final class BaselineReport {
         this.costs = costs;
     }
 
-    /** Returns the verdict and the cases that regressed. */
+    /** Returns the verdict, the cases that regressed, and what was not compared. */
     @Internal
     public Summary lead() {
         return new Summary()
-                .verdict(summary())
+                .verdict(new Verdict(tone(), summary()))
                 .findings(cases.stream()
                         .filter(CaseComparison::isRegression)
                         .map(one -> "regressed    " + one.name())
-                        .toList());
+                        .toList())
+                .results(TextWriter.lines(notes()));
     }
 
     /** Prints a row for each case and for each metric that changed. */
@@ -64,9 +66,12 @@ public final class BaselineReport {
         content().print(out);
     }
 
+    private Tone tone() {
+        return isRegression() ? Tone.BAD : isInconclusive() ? Tone.WARNING : Tone.GOOD;
+    }
+
     Report content() {
-        Tone tone = isRegression() ? Tone.BAD : isInconclusive() ? Tone.WARNING : Tone.GOOD;
-        Report report = new Report(Report.RESULT).banner(new Verdict(tone, outcome()));
+        Report report = new Report(Report.RESULT).banner(new Verdict(tone(), outcome()));
         report.table(table()).table(costs()).gap().add(notes()).prose(summary()).section("Changes");
         for (CaseComparison one : cases) {
             List<Difference> differences =

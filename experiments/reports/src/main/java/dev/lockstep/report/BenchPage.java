@@ -17,7 +17,8 @@ public final class BenchPage {
     /** Creates the page for a report on the same suite, result and grades. */
     public BenchPage(BenchSuite suite, SweepResult result, BenchGrades grades, BenchReport report) {
         this.report = report;
-        this.subtitle = suite.cases().size() + " cases, seeds " + result.plan().seeds();
+        this.subtitle = ReportNumbers.counted(suite.cases().size(), "case") + ", seeds "
+                + result.plan().seeds();
     }
 
     /** Returns the page; {@code command} reproduces it. */

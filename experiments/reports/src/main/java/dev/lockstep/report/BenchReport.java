@@ -88,7 +88,7 @@ public final class BenchReport {
                 .filter(index -> grades.grade(index) == Grade.MISSED)
                 .map(index -> "missed       " + suite.cases().get(index).name())
                 .toList();
-        return new Summary().verdict(verdict().text()).findings(missed).results(TextWriter.lines(totals()));
+        return new Summary().verdict(verdict()).findings(missed).results(TextWriter.lines(totals()));
     }
 
     /** Prints each case's grade with the bounds that limit it, the scaling of throughput, and the cost of long runs. */

@@ -46,7 +46,7 @@ public final class GrowthReport {
     /** Returns the verdict and what the flagged rows show. */
     public Summary summary() {
         return new Summary()
-                .verdict(verdict().text())
+                .verdict(verdict())
                 .findings(rows.stream().flatMap(row -> findings(row).stream()).toList());
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.KnownFailure;
@@ -130,7 +131,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     /** Returns the verdict, the table of failures with the command that replays each, and what was not checked. */
     @Internal
     public Summary lead(Function<Path, String> replay, Sequel sequel, List<String> notes) {
-        Summary lead = new Summary().verdict(summary(sequel.groups));
+        Summary lead = new Summary()
+                .verdict(new Verdict(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups)));
         if (prey.isEmpty()) {
             lead.checks(hunt.checks());
         } else {

@@ -4,6 +4,8 @@ import com.google.common.base.Strings;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -34,6 +36,7 @@ public final class PredictionReport {
         Summary summary = new Summary();
         verdicts(comparison).forEach(summary::verdict);
         return summary.findings(violations(comparison))
+                .checks(CheckSummary.of(comparison.real().checks()))
                 .results(table(comparison))
                 .results(new RealMetrics(comparison).caveats())
                 .results(FaultNotes.of(comparison));
@@ -74,7 +77,7 @@ public final class PredictionReport {
         List<String> lines = new ArrayList<>(new RealMetrics(comparison).caveats());
         lines.addAll(FaultNotes.of(comparison));
         lines.addAll(violations(comparison));
-        lines.addAll(verdicts(comparison));
+        verdicts(comparison).forEach(verdict -> lines.add(verdict.text()));
         return lines;
     }
 
@@ -85,12 +88,12 @@ public final class PredictionReport {
                 .toList();
     }
 
-    private static List<String> verdicts(Comparison comparison) {
+    private static List<Verdict> verdicts(Comparison comparison) {
+        Verdict real = Verdicts.of(comparison.real().checks(), comparison.real());
+        Verdict virtual = Verdicts.of(comparison.virtual().result());
         return List.of(
-                "on real threads: "
-                        + Verdicts.of(comparison.real().checks(), comparison.real())
-                                .text(),
-                "in virtual time: " + Verdicts.of(comparison.virtual().result()).text());
+                new Verdict(real.tone(), "on real threads: " + real.text()),
+                new Verdict(virtual.tone(), "in virtual time: " + virtual.text()));
     }
 
     private static TextTable table(Comparison comparison) {

@@ -48,7 +48,7 @@ public final class RealReport {
         Report resources = new Report(Report.RESULT);
         new ResourceSummary(real).addTo(resources);
         return new Summary()
-                .verdict(verdict(comparison).text())
+                .verdict(verdict(comparison))
                 .findings(findings(comparison))
                 .checks(CheckSummary.of(real.checks()))
                 .results(FaultNotes.of(comparison))

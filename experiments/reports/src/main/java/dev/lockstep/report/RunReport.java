@@ -49,23 +49,24 @@ public final class RunReport {
 
     /** Prints the verdict and the main metrics on one screen. */
     public static void printSummary(RunResult result, PrintStream out) {
-        summary(result, RunSummary.SCREEN_LINES).print(out);
+        summary(result, RunSummary.SCREEN_LINES, false).print(out);
     }
 
     /**
      * Returns the verdict and the main metrics in lines of at most 100 columns.
      *
      * @param maxLines the line limit; below 16 it may be exceeded, because no check outcome is omitted
+     * @param isTerminal if false, a violation stays one line of any length
      */
     @Internal
-    public static Summary summary(RunResult result, int maxLines) {
-        return RunSummary.of(result, maxLines);
+    public static Summary summary(RunResult result, int maxLines, boolean isTerminal) {
+        return RunSummary.of(result, maxLines, isTerminal);
     }
 
     /** Returns the summary that precedes the tables. */
     @Internal
     public static Summary lead(RunResult result) {
-        Summary lead = RunSummary.of(result, RunSummary.UNABRIDGED);
+        Summary lead = RunSummary.of(result, RunSummary.UNABRIDGED, false);
         return result.held() ? lead.findings(UndecidedText.lines(result.undecided())) : lead;
     }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CrossedLimit;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lays out a run or a series of trials on one screen. Every part has a one-line form that at least counts what it
@@ -34,6 +36,7 @@ final class RunSummary {
     private static final int VERDICT_LINES = 2;
 
     private static final String ELLIPSIS = "...";
+    private static final String NOTE = "note: ";
 
     /** The line limit of a summary that precedes the tables: it has no tables itself, and nothing in it is cut. */
     static final int UNABRIDGED = Integer.MAX_VALUE;
@@ -42,7 +45,14 @@ final class RunSummary {
     static final int SCREEN_LINES = 35;
 
     private final int maxLines;
+
+    /** Whether violations are wrapped for a terminal. Otherwise each stays one line, which scripts extract. */
+    private final boolean wrapsFindings;
+
     private final List<Part> parts = new ArrayList<>();
+
+    /** The parts that are single lines of text, which are wrapped if there is room. */
+    private final List<Part> sentences = new ArrayList<>();
 
     /** A block of consecutive lines, laid out as a function of its line budget. */
     private static final class Part {
@@ -55,16 +65,17 @@ final class RunSummary {
         }
     }
 
-    private RunSummary(int maxLines) {
+    private RunSummary(int maxLines, boolean wrapsFindings) {
         this.maxLines = maxLines;
+        this.wrapsFindings = wrapsFindings;
     }
 
-    static Summary of(RunResult result, int maxLines) {
-        return new RunSummary(maxLines).layOut(result);
+    static Summary of(RunResult result, int maxLines, boolean wrapsFindings) {
+        return new RunSummary(maxLines, wrapsFindings).layOut(result);
     }
 
-    static Summary of(TrialsReport trials, int maxLines) {
-        return new RunSummary(maxLines).layOut(trials);
+    static Summary of(TrialsReport trials, @Nullable String seeds, int maxLines, boolean wrapsFindings) {
+        return new RunSummary(maxLines, wrapsFindings).layOut(trials, seeds);
     }
 
     /** Returns the lines of the enabled checks that failed, are undecided or did not run. */
@@ -76,7 +87,7 @@ final class RunSummary {
 
     /** Returns the lines on latency, throughput and availability. */
     static List<String> operations(RunResult result) {
-        RunSummary summary = new RunSummary(UNABRIDGED);
+        RunSummary summary = new RunSummary(UNABRIDGED, false);
         summary.addOperations(result);
         return summary.parts.stream().flatMap(part -> part.lines.stream()).toList();
     }
@@ -109,39 +120,42 @@ final class RunSummary {
         grow(details, 5);
         checks.forEach(part -> grow(part, 2));
         Stream.of(firstGap, secondGap, notes).forEach(part -> grow(part, 3));
+        sentences.forEach(part -> grow(part, 2));
         grow(violations, 8);
         grow(details, 10);
         checks.forEach(part -> grow(part, maxLines));
         Stream.of(notes, details, violations, machineTable).forEach(part -> grow(part, maxLines));
-        return summary(CheckText.verdict(result.checks()));
+        return summary(Verdicts.of(result));
     }
 
-    private Summary layOut(TrialsReport trials) {
-        Part findings = addFindings(Stream.concat(trials.failureLines().stream(), trials.undecidedLines().stream())
-                .toList());
+    private Summary layOut(TrialsReport trials, @Nullable String seeds) {
+        Part findings = addFindings(
+                Stream.concat(trials.failureLines().stream(), UndecidedText.first(trials.undecidedLines()).stream())
+                        .toList());
         List<Part> checks = addChecks(trials.checks());
         Part table = add(room -> isAlone() ? spreads(trials, room) : List.of());
         add("");
         if (isAlone()) {
-            add(labelled("trials", ReportNumbers.integer(trials.trials()) + ", starting at seed " + trials.seed()));
+            add(labelled("trials", trials.extent(seeds)));
         }
         addFooter(trials.fingerprint());
 
         grow(findings, 3);
         grow(table, 9);
+        sentences.forEach(part -> grow(part, 2));
         checks.forEach(part -> grow(part, maxLines));
         Stream.of(findings, table).forEach(part -> grow(part, maxLines));
-        return summary(trials.verdict().text());
+        return summary(trials.verdict());
     }
 
     /** Adds the first part. */
     private Part addFindings(List<String> findings) {
-        return add(room -> isAlone() ? fit(String.join("; ", findings), room) : findings);
+        return add(room -> wrapsFindings ? fit(String.join("; ", findings), room) : findings);
     }
 
-    private Summary summary(String verdict) {
+    private Summary summary(Verdict verdict) {
         Summary summary = new Summary()
-                .verdict(isAlone() ? truncated(verdict, WIDTH) : verdict)
+                .verdict(isAlone() ? new Verdict(verdict.tone(), truncated(verdict.text(), WIDTH)) : verdict)
                 .findings(parts.get(0).lines);
         parts.stream().skip(1).forEach(part -> summary.results(part.lines));
         return summary;
@@ -188,11 +202,15 @@ final class RunSummary {
     }
 
     private void add(String line) {
-        add(line, 1);
+        sentences.add(add(room -> wrapped(line, room)));
     }
 
     private void add(String line, int maxWrapped) {
-        add(room -> line.isEmpty() || !isAlone() ? List.of(line) : fit(line, maxWrapped));
+        add(room -> wrapped(line, maxWrapped));
+    }
+
+    private List<String> wrapped(String line, int room) {
+        return line.isEmpty() || !isAlone() ? List.of(line) : fit(line, room);
     }
 
     /** Adds a blank line if there is room for one. */
@@ -367,7 +385,7 @@ final class RunSummary {
 
     /** Wraps text between words, with a hanging indent, and truncates it after {@code maxLines}. Blank text has no lines. */
     static List<String> fit(String text, int maxLines) {
-        return fit(text, maxLines, LABEL_WIDTH);
+        return fit(text, maxLines, text.startsWith(NOTE) ? NOTE.length() : LABEL_WIDTH);
     }
 
     static List<String> fit(String text, int maxLines, int indent) {

@@ -10,6 +10,8 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.TextWriter;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SeedSaturation;
@@ -47,7 +49,15 @@ public final class SaturationReport {
     /** Returns the saturation point and what limits it. */
     @Internal
     public Summary summary() {
-        return new Summary().results(TextWriter.lines(findings()));
+        Summary summary = new Summary().results(TextWriter.lines(findings()));
+        long unmet =
+                result.seeds().stream().filter(seed -> seed.keptRate() == null).count();
+        return unmet == 0
+                ? summary
+                : summary.verdict(new Verdict(
+                        Tone.BAD,
+                        "NO LOAD MEETS THE BOUNDS with " + unmet + " of "
+                                + ReportNumbers.counted(result.seeds().size(), "seed")));
     }
 
     /** Prints throughput and latency at each offered load, and the saturation point. */

@@ -56,7 +56,7 @@ public final class ScorecardReport {
     /** Returns the verdict, the failures and the trade-offs. */
     public Summary lead() {
         Summary lead = new Summary()
-                .verdict(verdict().text())
+                .verdict(verdict())
                 .findings(result.failures().stream().map(Failure::text).toList());
         if (result.checks().status() == CheckStatus.UNDECIDED) {
             lead.checks(result.checks());
@@ -66,19 +66,15 @@ public final class ScorecardReport {
                 .results(unchecked());
     }
 
-    /** Prints everything below the heading. */
+    /** Prints what follows the {@link #lead}. Together they fit one screen, so the verdict is not repeated. */
     public void print(PrintStream out) {
         out.println(summary());
         out.println(legend());
-        out.println();
-        conclusions().forEach(sentence -> wrap(sentence).forEach(out::println));
-        result.notes().forEach(note -> out.println("note: " + note));
-        result.failures().forEach(failure -> out.println(failure.text()));
+
         if (result.checks().status() == CheckStatus.UNDECIDED) {
             CheckText.lines(result.checks()).forEach(out::println);
         }
-        unchecked().forEach(out::println);
-        out.println(verdict().text());
+
         out.println("fingerprint  " + result.fingerprint());
     }
 

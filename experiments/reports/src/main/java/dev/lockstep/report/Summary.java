@@ -3,12 +3,15 @@ package dev.lockstep.report;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,20 +25,20 @@ import java.util.stream.Stream;
 @Internal
 public final class Summary {
 
-    private static final String CROSSED = "A THRESHOLD WAS CROSSED";
+    private static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+    private static final List<Tone> WORST_FIRST = List.of(Tone.BAD, Tone.WARNING, Tone.PLAIN, Tone.GOOD);
 
-    private final List<String> verdicts = new ArrayList<>();
+    private final List<Verdict> verdicts = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
-    private boolean isThresholdCrossed;
 
     /** Returns a summary with the verdict of several runs, and the enabled checks that did not pass in all of them. */
     public static Summary of(CheckSummary checks) {
-        return new Summary().verdict(Verdicts.of(checks, "runs").text()).checks(checks);
+        return new Summary().verdict(Verdicts.of(checks, "runs")).checks(checks);
     }
 
-    /** Adds a verdict below those added before. */
-    public Summary verdict(String verdict) {
+    /** Adds a verdict. The worst is printed first. */
+    public Summary verdict(Verdict verdict) {
         verdicts.add(verdict);
         return this;
     }
@@ -48,7 +51,9 @@ public final class Summary {
 
     /** Adds the outcome of each threshold to the findings. */
     public Summary thresholds(Thresholds thresholds) {
-        isThresholdCrossed = !thresholds.areKept();
+        if (!thresholds.areKept()) {
+            verdicts.add(0, CROSSED);
+        }
         return findings(linesOf(thresholds::print));
     }
 
@@ -68,19 +73,22 @@ public final class Summary {
         return table.isEmpty() ? this : results(List.of("", table.toString(), ""));
     }
 
-    /** Adds the results of a command. Its own verdict comes first, so that "all checks held" does not overrule it. */
+    /** Adds the results of a command. Its own verdict precedes those that are no worse. */
     public Summary with(Summary command) {
-        isThresholdCrossed |= command.isThresholdCrossed;
+
         verdicts.addAll(0, command.verdicts);
         findings.addAll(command.findings);
         results.addAll(command.results);
         return this;
     }
 
-    /** Returns the lines. A crossed threshold fails the command, so it precedes "all checks held". */
+    /** Returns the lines. */
     public List<String> lines() {
-        List<String> opening = isThresholdCrossed ? List.of("", CROSSED) : List.of("");
-        return withSingleGaps(Stream.of(opening, verdicts, findings, results)
+        List<String> opening = verdicts.stream()
+                .sorted(Comparator.comparing(verdict -> WORST_FIRST.indexOf(verdict.tone())))
+                .map(Verdict::text)
+                .toList();
+        return withSingleGaps(Stream.of(List.of(""), opening, findings, results)
                 .flatMap(List::stream)
                 .toList());
     }
@@ -101,8 +109,8 @@ public final class Summary {
                 all.add(line);
             }
         }
-        if (isThresholdCrossed) {
-            all.add(CROSSED);
+        if (verdicts.contains(CROSSED)) {
+            all.add(CROSSED.text());
         }
         withSingleGaps(all).forEach(out::println);
     }

@@ -81,11 +81,11 @@ public final class SweepLines {
     /** Returns the verdict, the first failures and the undecided checks. */
     static Summary summary(SweepResult result) {
         return new Summary()
-                .verdict(Verdicts.of(result).text())
+                .verdict(Verdicts.of(result))
                 .findings(failures(result).stream()
                         .limit(Math.min(LEADING_FAILURES, result.failures().size()))
                         .toList())
-                .findings(undecided(result))
+                .findings(UndecidedText.first(undecided(result)))
                 .checks(result.checks());
     }
 

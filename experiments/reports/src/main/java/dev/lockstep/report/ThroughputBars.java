@@ -7,9 +7,13 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -21,6 +25,9 @@ final class ThroughputBars {
     /** At a lower rate several seconds are averaged, because random arrivals would leave single seconds empty. */
     private static final int MIN_OPERATIONS = 20;
 
+    /** A client that waited for less than this does not explain a second without a success. */
+    private static final double MIN_WAIT_SECONDS = 0.5;
+
     private final List<Long> perSecond;
     private final int firstSuccess;
 
@@ -29,8 +36,11 @@ final class ThroughputBars {
 
     private final int loadUntil;
 
+    /** The seconds in which the load paused. */
+    private final BitSet paused = new BitSet();
+
     /** The whole seconds of the load after its first success. */
-    private final List<Long> whole;
+    private final int[] whole;
 
     private final int windowSeconds;
 
@@ -40,8 +50,9 @@ final class ThroughputBars {
      * @param perSecond the number of successful operations in each second of the run
      * @param loadFrom the second from which clients waited; ignored if it is after the first success
      * @param unservedUntil the end of the run in seconds if clients were still waiting then, or else 0
+     * @param mayHaveWaited whether a client may have been waiting in a second
      */
-    ThroughputBars(List<Long> perSecond, int loadFrom, double unservedUntil) {
+    ThroughputBars(List<Long> perSecond, int loadFrom, double unservedUntil, IntPredicate mayHaveWaited) {
         this.perSecond = perSecond;
         IntSummaryStatistics served = served(perSecond);
         boolean lastsToTheEnd = served.getCount() == 0 || unservedUntil > 0;
@@ -49,10 +60,28 @@ final class ThroughputBars {
         this.loadFrom = Math.min(loadFrom, firstSuccess);
         this.loadUntil = lastsToTheEnd ? perSecond.size() : served.getMax() + 1;
         int wholeUntil = lastsToTheEnd ? Math.min(loadUntil, (int) unservedUntil) : loadUntil - 1;
-        this.whole = perSecond.subList(Math.min(firstSuccess + 1, wholeUntil), wholeUntil);
-        double rate = mean(perSecond.subList(firstSuccess, Math.max(0, served.getMax() + 1)));
+        findPauses(mayHaveWaited);
+        this.whole = IntStream.range(firstSuccess + 1, wholeUntil)
+                .filter(second -> mayHaveWaited.test(second)
+                        || paused.get(second - 1, second + 2).isEmpty())
+                .toArray();
+        double rate = mean(IntStream.rangeClosed(firstSuccess, served.getMax()).filter(second -> !paused.get(second)));
         this.windowSeconds =
-                rate == 0 ? 1 : (int) Math.max(1, Math.min(whole.size(), Math.ceil(MIN_OPERATIONS / rate)));
+                rate == 0 ? 1 : (int) Math.max(1, Math.min(whole.length, Math.ceil(MIN_OPERATIONS / rate)));
+    }
+
+    /** Marks the gaps in which nobody waited, unless they are short enough to lie between random arrivals. */
+    private void findPauses(IntPredicate mayHaveWaited) {
+        double rate = mean(IntStream.range(firstSuccess, loadUntil).filter(second -> perSecond.get(second) > 0));
+        int from = firstSuccess;
+        for (int second = firstSuccess; second < loadUntil; second++) {
+            if (perSecond.get(second) > 0 || mayHaveWaited.test(second)) {
+                if ((second - from) * rate >= MIN_OPERATIONS) {
+                    paused.set(from, second);
+                }
+                from = second + 1;
+            }
+        }
     }
 
     static ThroughputBars of(RunResult result) {
@@ -60,7 +89,41 @@ final class ThroughputBars {
         return new ThroughputBars(
                 perSecond,
                 firstWait(result, served(perSecond).getMin()),
-                endsUnserved(result) ? result.virtualSeconds() : 0);
+                endsUnserved(result) ? result.virtualSeconds() : 0,
+                waits(result)::get);
+    }
+
+    /** Returns the seconds in which, by the latencies and failures of the run, a client may have been waiting. */
+    private static BitSet waits(RunResult result) {
+        double end = result.virtualSeconds();
+        double longest = result.measures()
+                .getOrDefault(Availability.LONGEST_UNSERVED, end)
+                .doubleValue();
+        double length = result.latencyOverTime().intervalSeconds();
+        List<LatencyInterval> intervals = result.latencyOverTime().intervals();
+        BitSet waits = new BitSet();
+        // the operations of the warm-up are not recorded
+        long unrecorded = intervals.stream()
+                .takeWhile(interval -> interval.succeeded() == 0)
+                .count();
+        mark(waits, 0, unrecorded == intervals.size() ? end : (unrecorded + 1) * length);
+        for (int i = 0; i < intervals.size(); i++) {
+            double latency = Objects.requireNonNullElse(intervals.get(i).maxMillis(), 0.0) / 1_000;
+            if (latency >= MIN_WAIT_SECONDS) {
+                mark(waits, i * length - latency, (i + 1) * length);
+            }
+            if (intervals.get(i).unsuccessful() > 0) {
+                mark(waits, i * length - longest, (i + 1) * length + longest);
+            }
+        }
+        if (result.operations().pending() > 0) {
+            mark(waits, end - longest, end);
+        }
+        return waits;
+    }
+
+    private static void mark(BitSet seconds, double from, double until) {
+        seconds.set((int) Math.max(0, from), (int) Math.ceil(until));
     }
 
     int seconds() {
@@ -97,10 +160,12 @@ final class ThroughputBars {
         List<Double> rates = new ArrayList<>();
         List<Integer> idle = new ArrayList<>();
         for (int from = 0; from < perSecond.size(); from += secondsPerColumn) {
-            if (from + secondsPerColumn <= loadFrom || from >= loadUntil) {
+            int until = Math.min(from + secondsPerColumn, loadUntil);
+            if (from + secondsPerColumn <= loadFrom || paused.nextClearBit(from) >= until) {
                 idle.add(rates.size());
             }
-            rates.add(IntStream.range(Math.max(from, firstSuccess), Math.min(from + secondsPerColumn, loadUntil))
+            rates.add(IntStream.range(Math.max(from, firstSuccess), until)
+                    .filter(second -> !paused.get(second))
                     .mapToDouble(this::rateAround)
                     .min()
                     .orElse(0));
@@ -127,15 +192,18 @@ final class ThroughputBars {
 
     /** Returns the rate in the window around a second. A partial second takes that of the nearest whole ones. */
     private double rateAround(int second) {
-        if (whole.isEmpty()) {
+        if (whole.length == 0) {
             return perSecond.get(second);
         }
-        int from = Math.max(0, Math.min(second - firstSuccess - 1 - windowSeconds / 2, whole.size() - windowSeconds));
-        return mean(whole.subList(from, from + windowSeconds));
+        int found = Arrays.binarySearch(whole, second);
+        // the last second before a pause belongs to the load that precedes it
+        int index = found >= 0 ? found : -found - (paused.get(second + 1) ? 2 : 1);
+        int from = Math.max(0, Math.min(index - windowSeconds / 2, whole.length - windowSeconds));
+        return mean(Arrays.stream(whole, from, from + windowSeconds));
     }
 
-    private static double mean(List<Long> counts) {
-        return counts.stream().mapToLong(Long::longValue).average().orElse(0);
+    private double mean(IntStream seconds) {
+        return seconds.mapToLong(perSecond::get).average().orElse(0);
     }
 
     private static String text(int seconds) {

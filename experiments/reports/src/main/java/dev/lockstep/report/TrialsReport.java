@@ -243,7 +243,7 @@ public record TrialsReport(
     /** Returns the summary that precedes the tables. */
     @Internal
     public Summary lead() {
-        return RunSummary.of(this, RunSummary.UNABRIDGED);
+        return RunSummary.of(this, null, RunSummary.UNABRIDGED, false);
     }
 
     /** Prints all tables, and the verdict last. The seeds are those of a list, or consecutive if that is null. */
@@ -294,8 +294,14 @@ public record TrialsReport(
 
     /** Returns the verdict and the main metrics, within the same limits as {@link RunReport#summary}. */
     @Internal
-    public Summary summary(int maxLines) {
-        return RunSummary.of(this, maxLines);
+    public Summary summary(@Nullable String seeds, int maxLines, boolean isTerminal) {
+        return RunSummary.of(this, seeds, maxLines, isTerminal);
+    }
+
+    /** Returns the number of trials and their seeds. */
+    String extent(@Nullable String seeds) {
+        return ReportNumbers.integer(trials)
+                + (seeds == null ? ", seeds " + seed + " to " + (seed + trials - 1) : ", from the seeds " + seeds);
     }
 
     /** Returns the experiment's own metrics, then the client-visible ones, then the rest. */
@@ -340,11 +346,8 @@ public record TrialsReport(
                         "trials",
                         String.format(
                                 Locale.ROOT,
-                                "%,d, %s; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
-                                trials,
-                                seeds == null
-                                        ? "seeds " + seed + " to " + (seed + trials - 1)
-                                        : "from the seeds " + seeds,
+                                "%s; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
+                                extent(seeds),
                                 virtualSeconds,
                                 wallSeconds,
                                 cpuSeconds)),

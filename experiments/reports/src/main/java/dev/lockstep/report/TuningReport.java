@@ -57,13 +57,16 @@ public final class TuningReport {
         this.goal = tuning.plan().goal();
     }
 
-    /** Returns the verdict, the best setting and its gain. */
+    /** Returns the verdict, the best setting and its gain, and why the search ended if it was cut short. */
     @Internal
     public Summary summary() {
-        return new Summary()
-                .verdict(banner().text())
-                .results(tuning.hasFound() ? List.of(setting()) : List.of())
-                .results(verdict());
+        Summary summary = new Summary().verdict(banner());
+        if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
+            summary.verdict(new Verdict(Tone.WARNING, ending()));
+        }
+        return summary.results(tuning.hasFound() ? List.of(setting()) : List.of())
+                .results(verdict())
+                .results(tuning.ending() == Tuning.Ending.BUDGET ? List.of(ending()) : List.of());
     }
 
     /** Prints the steps of the search, the best setting and its gain. */

@@ -64,7 +64,7 @@ public final class UndecidedRuns implements SweepSink {
     @Internal
     public Summary summary(Summary command) {
         Summary own = checks.status() == CheckStatus.FAILED ? new Summary().checks(checks) : Summary.of(checks);
-        return own.findings(lines()).with(command).results(FaultNotes.of(noteCounts));
+        return own.findings(UndecidedText.first(lines())).with(command).results(FaultNotes.of(noteCounts));
     }
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */

@@ -46,7 +46,7 @@ class DecisionReportTest {
 
     @Test
     void theSummaryHasTheFinalValues() {
-        assertThat(RunSummary.of(result, 30).lines())
+        assertThat(RunSummary.of(result, 30, true).lines())
                 .anyMatch(line -> line.endsWith("29 decisions; at the end replication.maxBatchEntries=29"));
     }
 

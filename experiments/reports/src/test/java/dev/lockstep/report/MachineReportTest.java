@@ -28,7 +28,7 @@ class MachineReportTest {
 
     @Test
     void theSummaryListsTheBusiestMachinesWithinItsLineLimit() {
-        List<String> lines = RunSummary.of(RESULT, 24).lines();
+        List<String> lines = RunSummary.of(RESULT, 24, true).lines();
 
         assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
         assertThat(String.join("\n", lines))

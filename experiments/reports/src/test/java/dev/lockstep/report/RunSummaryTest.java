@@ -2,6 +2,8 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -63,13 +65,32 @@ class RunSummaryTest {
                 new TreeMap<>());
 
         for (int limit = 16; limit <= 35; limit++) {
-            assertThat(RunSummary.of(trials, limit).lines())
+            assertThat(RunSummary.of(trials, null, limit, true).lines())
                     .hasSizeLessThanOrEqualTo(limit)
                     .startsWith("", "A CHECK FAILED")
                     .contains("failed       answer-limit (1 of 2 runs)")
                     .allMatch(line -> line.length() <= 100);
         }
-        assertThat(RunSummary.of(trials, 30).lines()).anyMatch(line -> line.contains("latencyP99Millis"));
+        assertThat(RunSummary.of(trials, null, 30, true).lines()).anyMatch(line -> line.contains("latencyP99Millis"));
+    }
+
+    @Test
+    void theWorstVerdictComesFirst() {
+        Summary checks = new Summary().verdict(new Verdict(Tone.WARNING, "undecided"));
+        Summary command = new Summary().verdict(new Verdict(Tone.GOOD, "no case is worse"));
+
+        assertThat(checks.with(command).lines()).containsExactly("", "undecided", "no case is worse");
+    }
+
+    @Test
+    void manyLinesOnUndecidedChecksAreCounted() {
+        assertThat(UndecidedText.first(List.of("a", "b", "c", "d", "e")))
+                .containsExactly("a", "b", "c", "and 2 more lines on undecided checks in the full output");
+    }
+
+    @Test
+    void aNoteContinuesBelowItsText() {
+        assertThat(RunSummary.fit("note: " + "word ".repeat(20), 2)).endsWith("      word");
     }
 
     @Test
@@ -86,7 +107,7 @@ class RunSummaryTest {
     /** Checks the size and the outcomes at every limit, and returns the summary of the usual size. */
     private static String summary(RunResult result) {
         for (int limit = 16; limit <= 35; limit++) {
-            List<String> lines = RunSummary.of(result, limit).lines();
+            List<String> lines = RunSummary.of(result, limit, true).lines();
             assertThat(lines)
                     .hasSizeLessThanOrEqualTo(limit)
                     .allMatch(line -> line.length() <= 100 && !line.contains("\n"));
@@ -97,7 +118,7 @@ class RunSummaryTest {
                                             ? "not enabled"
                                             : check.status().text())));
         }
-        String text = String.join("\n", RunSummary.of(result, 30).lines());
+        String text = String.join("\n", RunSummary.of(result, 30, true).lines());
 
         result.checks().forEach(check -> assertThat(text).contains(check.name()));
         return text;

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class TimelineTest {
 
     private static Timeline timeline(List<Long> perSecond) {
-        return new Timeline(new ThroughputBars(perSecond, Integer.MAX_VALUE, perSecond.size()), List.of());
+        return new Timeline(
+                new ThroughputBars(perSecond, Integer.MAX_VALUE, perSecond.size(), second -> true), List.of());
     }
 
     private static List<String> linesOf(String fields) {
@@ -39,6 +40,18 @@ class TimelineTest {
                                 "duration: 10s, workload: {openLoop: {rate: 40, arrivals: CONSTANT, start: 2900ms, stop: 7100ms}}")
                         .get(1))
                 .isEqualTo("  ··██████··");
+    }
+
+    @Test
+    void aPauseOfTheLoadIsNoOutageButAnOutageInTheSameRunIs() {
+        String load =
+                "duration: 20s, workload: {phases: [openLoop: {rate: 40, arrivals: CONSTANT, start: 2500ms, stop: 6200ms},"
+                        + " openLoop: {rate: 40, arrivals: CONSTANT, start: 9700ms}]}";
+        String crashes =
+                ", faults: [crash: {node: 0, at: 14s, restartAfter: 2s}, crash: {node: 1, at: 14s, restartAfter: 2s}]";
+
+        assertThat(linesOf(load).get(1)).isEqualTo("  ··█████··███████████");
+        assertThat(linesOf(load + crashes).get(1)).matches("  ··[▁-█]{5}··[▁-█]{5,6} +[▁-█]*");
     }
 
     @Test

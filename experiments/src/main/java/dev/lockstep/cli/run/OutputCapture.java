@@ -13,21 +13,43 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Captures an experiment's own output for the terminal and for a report: a printed {@link TextTable} as a table, and text as paragraphs. */
+/**
+ * Captures an experiment's own output for the terminal and for a report: a printed {@link TextTable} as a table, and
+ * text as paragraphs.
+ */
 final class OutputCapture {
 
-    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final Printed printed;
     private final List<Block> blocks = new ArrayList<>();
     private final PrintStream out;
 
     /** The length of the text that {@link #blocks} covers. */
     private int converted;
 
-    /** The length of the text that {@link #take} has returned. */
-    private int taken;
+    private static final class Printed extends ByteArrayOutputStream {
+        private final Runnable listener;
+        private int taken;
 
-    OutputCapture() {
-        this.out = new PrintStream(printed, false, StandardCharsets.UTF_8) {
+        Printed(Runnable listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void flush() {
+            listener.run();
+        }
+
+        synchronized String take() {
+            String text = new String(buf, taken, count - taken, StandardCharsets.UTF_8);
+            taken = count;
+            return text;
+        }
+    }
+
+    /** Creates a capture that calls {@code listener} whenever something was printed. */
+    OutputCapture(Runnable listener) {
+        this.printed = new Printed(listener);
+        this.out = new PrintStream(printed, true, StandardCharsets.UTF_8) {
             @Override
             public void print(@Nullable Object value) {
                 if (value instanceof TextTable table) {
@@ -52,15 +74,16 @@ final class OutputCapture {
         return out;
     }
 
-    /** Returns the lines captured since the last call. */
-    List<String> take() {
-        String text = text().substring(taken);
-        taken += text.length();
-        return text.lines().toList();
+    /** Returns the text captured since the last call. */
+    String take() {
+        return printed.take();
+    }
+
+    boolean hasUntaken() {
+        return printed.taken < printed.size();
     }
 
     private String text() {
-        out.flush();
         return printed.toString(StandardCharsets.UTF_8);
     }
 

@@ -174,7 +174,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         try {
             entry.run(experiment);
         } catch (RuntimeException | Error e) {
-            experiment.release();
+            experiment.abort();
             throw e;
         }
         int exitCode = experiment.finish();

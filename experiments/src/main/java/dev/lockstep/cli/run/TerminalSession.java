@@ -95,6 +95,10 @@ final class TerminalSession implements ExperimentSession {
 
     private @Nullable CompilerChoice compilers;
     private Supplier<ScenarioTree> written = () -> ScenarioTree.of(scenario());
+
+    /** Whether the experiment prints between its runs. The verdict then follows its text instead of splitting it. */
+    private boolean printsBetweenRuns;
+
     private boolean isSummary;
     private int workers = Runtime.getRuntime().availableProcessors();
     private boolean areWorkersRequested;
@@ -117,7 +121,7 @@ final class TerminalSession implements ExperimentSession {
         this.artifacts = artifacts;
         this.thresholds = thresholds;
         this.alerts = new AlertLines(session);
-        this.capture = new OutputCapture();
+        this.capture = new OutputCapture(this::forwardOutput);
     }
 
     /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
@@ -245,7 +249,7 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public RunResult run(Scenario scenario, long seed) {
-        release();
+        beforeRun();
         try (ProgressForecast forecast = forecast(1)) {
             try {
                 return run(scenario, seed, forecast);
@@ -307,7 +311,7 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public List<RunResult> runTrials(int count, IntFunction<Trial> trialOf) {
-        release();
+        beforeRun();
         return session.watchingInterrupt(() -> trialResults(count, trialOf));
     }
 
@@ -380,7 +384,7 @@ final class TerminalSession implements ExperimentSession {
         } else {
             RunDetails ofResult = detailsOf(result);
             waiting = new Reported(
-                    maxLines -> RunReport.summary(result, maxLines),
+                    maxLines -> RunReport.summary(result, maxLines, session.isInteractive()),
                     () -> RunReport.lead(result),
                     out -> RunReport.printTables(result, ofResult, out));
         }
@@ -408,7 +412,10 @@ final class TerminalSession implements ExperimentSession {
             printJson(listed == null ? report : new ExtendedObject(report, "seeds", listed));
         } else {
             printNotes(FaultNotes.of(noteCounts));
-            waiting = new Reported(report::summary, report::lead, out -> report.printTables(out, listedSeeds()));
+            waiting = new Reported(
+                    maxLines -> report.summary(listedSeeds(), maxLines, session.isInteractive()),
+                    report::lead,
+                    out -> report.printTables(out, listedSeeds()));
         }
     }
 
@@ -425,7 +432,6 @@ final class TerminalSession implements ExperimentSession {
      */
     Page page(String command) {
         if (shown != null) {
-
             Page page = ExperimentPage.extend(
                     RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), capture.blocks(), checks, 1);
             return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
@@ -445,19 +451,50 @@ final class TerminalSession implements ExperimentSession {
         return artifacts.capsules().stream().reduce((first, second) -> second);
     }
 
-    /** Prints what the experiment has reported so far, if more follows or it has ended with an exception. */
-    void release() {
+    /** Prints the experiment's own text at once, unless a verdict may yet precede it. */
+    private void forwardOutput() {
+        if (waiting == null && (printsBetweenRuns || checks.runs().total() == 0)) {
+            session.out().print(capture.take());
+            session.out().flush();
+        }
+    }
+
+    private void beforeRun() {
+        printsBetweenRuns |= capture.hasUntaken();
+        release();
+    }
+
+    /** Prints what is known of an experiment that was interrupted or threw an exception. */
+    void abort() {
+        if (json || checks.runs().total() == 0) {
+            release();
+        } else if (waiting == null) {
+            release();
+            outcome().print(session.out());
+        } else {
+            printWaiting(outcome(), session.out());
+        }
+        session.out().flush();
+    }
+
+    private Summary outcome() {
+        return new Summary().thresholds(thresholds).findings(replayLines());
+    }
+
+    /** Prints what the experiment has reported so far, because more follows. */
+    private void release() {
         printWaiting(new Summary(), session.out());
         session.out().flush();
     }
 
     /** Prints the waiting result, with additions to its summary and the experiment's own output. */
     private void printWaiting(Summary additions, PrintStream out) {
-        List<String> output = capture.take();
+        String text = capture.take();
+        List<String> output = text.lines().toList();
         Reported result = waiting;
         waiting = null;
         if (result == null) {
-            output.forEach(out::println);
+            out.print(text);
         } else if (isSummary) {
             // thresholds, replay commands and the experiment's own output are never truncated
             int room = SUMMARY_LINES
@@ -476,7 +513,6 @@ final class TerminalSession implements ExperimentSession {
     int finish() {
         boolean hasOtherRuns =
                 checks.runs().total() > (shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0);
-        Summary outcome = new Summary().thresholds(thresholds).findings(replayLines());
         if (json) {
             release();
             if (hasOtherRuns && checks.status() != CheckStatus.PASSED) {
@@ -485,9 +521,9 @@ final class TerminalSession implements ExperimentSession {
             thresholds.print(session.messages());
             replayLines().forEach(session.messages()::println);
         } else if (waiting != null && !hasOtherRuns) {
-            printWaiting(outcome, session.out());
+            printWaiting(outcome(), session.out());
         } else {
-            printOwnTables(outcome);
+            printOwnTables(outcome());
         }
         session.messages().flush();
         return artifacts.capsules().isEmpty() && thresholds.areKept() ? ExitCode.HELD : ExitCode.FAILED;

@@ -111,9 +111,10 @@ public final class BaselineCompareCommand extends Subcommand {
 
         @Override
         public void printHeading(PrintStream out) {
-            out.println("baseline   " + baseline.cases().size() + " cases x "
-                    + execution.plan().seeds().count() + " seeds = "
-                    + execution.plan().runs() + " runs");
+            int cases = baseline.cases().size();
+            int seeds = execution.plan().seeds().count();
+            out.println("baseline   " + cases + (cases == 1 ? " case x " : " cases x ") + seeds
+                    + (seeds == 1 ? " seed = " : " seeds = ") + execution.plan().runs() + " runs");
         }
 
         @Override

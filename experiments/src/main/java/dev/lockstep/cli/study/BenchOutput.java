@@ -77,7 +77,8 @@ final class BenchOutput implements SweepOutput {
         int others = suite.cases().size() - alone;
         int seeds = execution.plan().seeds().count();
         String last = alone == 0 ? "" : " and " + alone + " long-running, once each";
-        out.println("bench   " + others + " cases x " + seeds + " seeds" + last + " = "
+        out.println("bench   " + others + (others == 1 ? " case x " : " cases x ") + seeds
+                + (seeds == 1 ? " seed" : " seeds") + last + " = "
                 + execution.plan().runs() + " runs");
     }
 

@@ -12,10 +12,13 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.report.ComparisonOutput;
 import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.FaultNotes;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ScenarioTree;
@@ -239,8 +242,15 @@ public final class CompareCommand extends Subcommand {
                 out.println(
                         "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
                                 + " pairs of stored runs");
-                session.printText(
-                        report.summary().results(FaultNotes.of(noteCounts)).results(comparison.notes()), report::print);
+                Summary summary =
+                        report.summary().results(FaultNotes.of(noteCounts)).results(comparison.notes());
+                if (!comparison.held()) {
+                    summary.verdict(new Verdict(Tone.BAD, "A CHECK FAILED in the stored runs"));
+                } else if (comparison.undecided() > 0) {
+                    summary.verdict(new Verdict(
+                            Tone.WARNING, "no check failed, but UNDECIDED: some checks in the stored runs"));
+                }
+                session.printText(summary, report::print);
             }
         }
 

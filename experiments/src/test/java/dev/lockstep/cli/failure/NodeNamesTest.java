@@ -75,7 +75,7 @@ final class NodeNamesTest {
         RunResult result =
                 Runner.run(scenario("faults=[pause: {node: 4, at: 1s, lasts: 1s}, restart: {node: 0, at: 1s}]"), 1);
 
-        RunReport.summary(result, 24).print(out);
+        RunReport.summary(result, 24, true).print(out);
         RunReport.print(result, out);
 
         assertThat(printed.toString(UTF_8))

@@ -12,7 +12,7 @@ class OutputCaptureTest {
     @Test
     void aPrintedTableStaysATableAndTheTerminalGetsItsText() {
 
-        OutputCapture capture = new OutputCapture();
+        OutputCapture capture = new OutputCapture(() -> {});
         TextTable table = new TextTable().text("size").figures("time").row("3", "1 ± 2");
 
         capture.out().println("before");
@@ -25,8 +25,7 @@ class OutputCaptureTest {
                         table.toTable(),
                         new Prose("after"),
                         new Preformatted("", " a   1\n bb  2"));
-        assertThat(String.join("\n", capture.take()))
-                .isEqualToNormalizingNewlines("before\n" + table + "\nafter\n\n a   1\n bb  2");
+        assertThat(capture.take()).isEqualToNormalizingNewlines("before\n" + table + "\nafter\n\n a   1\n bb  2\n");
         assertThat(capture.take()).isEmpty();
     }
 }

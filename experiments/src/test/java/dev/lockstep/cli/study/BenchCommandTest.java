@@ -104,7 +104,7 @@ class BenchCommandTest {
     void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws Exception {
         Files.writeString(Path.of(suite), SUITE.replace("category: latency", "alone: true\n    category: latency"));
         assertThat(execute("bench", "--suite", suite, "--quick").out)
-                .startsWith("bench   1 cases x 2 seeds = 2 runs\n")
+                .startsWith("bench   1 case x 2 seeds = 2 runs\n")
                 .doesNotContain("quick-echo");
         Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo");
         assertThat(output.exitCode).as(output.err).isZero();

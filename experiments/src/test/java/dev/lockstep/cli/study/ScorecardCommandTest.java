@@ -34,9 +34,10 @@ class ScorecardCommandTest {
         Output output = compare("raft gossip" + SMALL);
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out.lines().filter(line -> !line.startsWith("report")))
-                .hasSizeLessThanOrEqualTo(39 + 3) // the heading and the first verdict may scroll away
+                .hasSizeLessThanOrEqualTo(39)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(output.out)
+                .containsOnlyOnce("all checks held")
                 .containsPattern("majority partition +0 %, .* 100 %, 0 s")
                 .containsPattern("leader crash +\\d[^,]*, 1\\.\\d")
                 .containsPattern("p99 staleness \\(ms\\) +no stale reads")
