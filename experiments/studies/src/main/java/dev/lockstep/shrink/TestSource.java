@@ -31,6 +31,16 @@ record TestSource(String className, String text) {
             // An undecided check is not a pass. The scenario may need a longer duration to decide it.
                     assertEquals(CheckStatus.PASSED, result.status(), () -> result.checks().toString());""";
 
+    private static final String PASSED_ONCE_HEALED = """
+            // Correct code may serve no client while a fault lasts, so it must pass only once the faults have healed.
+                    RunResult healed = Runner.run(
+                            scenario.toBuilder()
+                                    .fault(Faults.at(scenario.duration()).heal())
+                                    .duration(scenario.duration().plusSeconds(30))
+                                    .build(),
+                            result.seed());
+                    assertEquals(CheckStatus.PASSED, healed.status(), () -> healed.checks().toString());""";
+
     /** Servers without clients may have no check that could pass. */
     private static final String NONE_UNDECIDED = "assertEquals(List.of(), result.undecided());";
 
@@ -69,6 +79,8 @@ record TestSource(String className, String text) {
         String check = capsule.violation().invariant();
         String className = className(run);
         boolean mayPassNone = scenario.clients() == 0 && !capsule.violation().isOfCheck();
+        boolean needsHealing = !mayPassNone
+                && scenario.faults().flattened().anyMatch(fault -> fault.window() == null && fault.isHealed());
         String yaml = JavaText.expression(
                 ScenarioText.whole(scenario, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
@@ -76,13 +88,14 @@ record TestSource(String className, String text) {
                 String.format(
                         Locale.ROOT,
                         TEXT,
-                        mayPassNone ? "" : "import dev.lockstep.scenario.CheckStatus;\n",
+                        (needsHealing ? "import dev.lockstep.fault.Faults;\n" : "")
+                                + (mayPassNone ? "" : "import dev.lockstep.scenario.CheckStatus;\n"),
                         "violation of " + check.replaceAll("[^\\w.-]+", " "),
                         className,
                         methodName(check, kinds(scenario)),
                         yaml,
                         capsule.seed(),
-                        mayPassNone ? NONE_UNDECIDED : ALL_PASSED));
+                        mayPassNone ? NONE_UNDECIDED : needsHealing ? PASSED_ONCE_HEALED : ALL_PASSED));
     }
 
     private static String className(String run) {

@@ -1,0 +1,47 @@
+package dev.lockstep.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.Capsule;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class TestSourceTest {
+
+    private static final String STALE_READ = """
+            protocol: raft
+            nodes: 3
+            options: {reads: {mode: LOCAL_STALE}}
+            workload: {openLoop: {rate: 100, operations: {keys: {count: 1}}}}
+            faults: [isolate: {node: leader, at: 3s%s}]
+            checks: {linearizability: true}
+            duration: 7s
+            """;
+
+    private static String source(String lasts) {
+        Run run = Runner.prepare(Scenario.fromYaml(STALE_READ.formatted(lasts)), 1);
+        return TestSource.of("stale", Capsule.of(run, run.execute(ProgressListener.NONE)), Path.of(""))
+                .text();
+    }
+
+    @Test
+    void aFaultThatNeverEndsIsHealedBeforeAPassIsRequired() {
+        assertThat(source(""))
+                .containsSubsequence(
+                        "import dev.lockstep.fault.Faults;",
+                        "assertEquals(List.of(), result.violations());",
+                        ".fault(Faults.at(scenario.duration()).heal())",
+                        "assertEquals(CheckStatus.PASSED, healed.status()");
+    }
+
+    @Test
+    void aScenarioWhoseFaultsEndMustPassAsItIs() {
+        assertThat(source(", lasts: 3s"))
+                .contains("assertEquals(CheckStatus.PASSED, result.status()")
+                .doesNotContain("Faults");
+    }
+}
