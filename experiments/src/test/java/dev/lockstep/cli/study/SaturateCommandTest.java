@@ -44,6 +44,12 @@ class SaturateCommandTest {
     }
 
     @Test
+    void utilizationLeavesOutTheTimeBeforeTheLoadStarts() {
+        assertThat(saturate("--seeds", "1..2", "--set", "workload.openLoop.start=3s").out)
+                .containsPattern("busiest node at [\\d,]+ operations/s: CPU (9\\d|100)\\.\\d");
+    }
+
+    @Test
     void theReportTellsTheRateItsBoundAndWhatIsBusy() {
         Output output = saturate("--seeds", "1..3");
         assertThat(output.err).isEmpty();
