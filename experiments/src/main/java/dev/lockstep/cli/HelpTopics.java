@@ -258,6 +258,7 @@ final class HelpTopics {
                                 .flatMap(ScenarioField::spellings),
                         Stream.concat(declared.values().stream(), options.values().stream())
                                 .map(Meaning::name),
+                        fields.values().stream().map(field -> field.leaf().replaceFirst("(Min|Max)$", "")),
                         manual.names())
                 .flatMap(names -> names)
                 .distinct()
