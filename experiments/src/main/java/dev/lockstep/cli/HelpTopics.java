@@ -150,11 +150,11 @@ final class HelpTopics {
         meanings.addAll(explain(fields.get(Manual.key(name)), others));
         for (Meaning meaning : declared.get(Manual.key(name))) {
             // a row that repeats the definition of a metric has more to say
-            if (passages.stream()
-                    .noneMatch(
-                            passage -> passage.lines().contains(meaning.lines().get(0)))) {
-                meanings.add(meaning);
-            }
+            meanings.add(passages.stream()
+                    .filter(passage -> passage.lines().contains(meaning.lines().get(0)))
+                    .findFirst()
+                    .map(passage -> meaning(name, passage))
+                    .orElse(meaning));
         }
         if (meanings.isEmpty()) {
             // electionTimeout stands for electionTimeoutMin and electionTimeoutMax

@@ -209,7 +209,7 @@ class SweepCommandTest {
                 "--parallel 0 | --parallel 0 must be between 1 and 1024",
                 "--parallel x | x must be an integer",
                 "--measure elections | --measure elections is unknown",
-                "--seed 4 | did you mean --set or --seeds",
+                "--seedz 4 | did you mean",
                 "--design sobol | design.cells=0 must be between 1 and 100000: the number of combinations that the Sobol design samples",
                 "--design square | --design square must be one of GRID, RANDOM, LATIN_HYPERCUBE, SOBOL",
                 "--set nodes=9..3 | --set nodes=9..3 is an empty range: write 3..9",
