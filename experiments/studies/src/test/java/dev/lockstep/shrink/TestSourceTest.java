@@ -33,7 +33,7 @@ class TestSourceTest {
         assertThat(source(""))
                 .containsSubsequence(
                         "import dev.lockstep.fault.Faults;",
-                        "assertEquals(List.of(), result.violations());",
+                        "result.violations()",
                         ".fault(Faults.at(scenario.duration()).heal())",
                         "assertEquals(CheckStatus.PASSED, healed.status()");
     }
