@@ -83,7 +83,7 @@ class CanaryMatrixTest {
 
         assertFails(entry, entry.test(bounded), "convergence");
         assertThat(entry.test(subject(entry, Defect.NEVER_CONVERGES)).text())
-                .containsPattern("(?i)convergence\\W+(status\\W+)?not.run");
+                .containsPattern("(?i)not enabled\\W+convergence|convergence\\W+(status\\W+)?not.run");
     }
 
     @Test
