@@ -82,6 +82,13 @@ class FaultNotesTest {
                 .matches("note: \\d+ randomly generated faults had no effect, in 3 runs");
     }
 
+    @ParameterizedTest
+    @CsvSource({"run FILE --seeds 1..2", "run FILE --seeds 1..2 --summary"})
+    void theVerdictOfTrialsPrecedesTheNote(String command) throws IOException {
+        assertThat(output(command).lines().dropWhile(line -> !line.contains("all checks held")))
+                .anyMatch(line -> line.contains("had no effect"));
+    }
+
     @Test
     void storedSweepsRememberIt() throws IOException {
         output("sweep FILE --seeds 1..2 --out BEFORE");

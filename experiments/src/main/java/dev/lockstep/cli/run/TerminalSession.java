@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,12 +53,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TerminalSession implements ExperimentSession {
 
-    private static final int SUMMARY_LINES = 35;
-    private static final int MIN_SUMMARY_LINES = 20;
-    private static final int SUMMARY_COLUMNS = 100;
-    private static final int SUMMARY_NOTES = 2;
-    private static final int LINES_PER_NOTE = 3;
-
     private final CommandSession session;
     private final Scenario scenario;
     private final @Nullable Record parameters;
@@ -68,7 +61,7 @@ final class TerminalSession implements ExperimentSession {
     private final RunArtifacts artifacts;
     private final Thresholds thresholds;
     private final AlertLines alerts;
-    private final OutputCapture capture;
+    private final ExperimentOutput output;
     private final NoteCounts noteCounts = new NoteCounts();
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
@@ -82,29 +75,11 @@ final class TerminalSession implements ExperimentSession {
 
     private String detailsFingerprint = "";
 
-    /** The result that the experiment reported after its last run. It waits, so that the verdict can be printed first. */
-    private @Nullable Reported waiting;
-
-    /**
-     * A result as text.
-     *
-     * @param summary lays out the summary within a number of lines
-     * @param lead the summary that precedes the tables
-     */
-    private record Reported(IntFunction<Summary> summary, Supplier<Summary> lead, Consumer<PrintStream> tables) {}
-
     private @Nullable CompilerChoice compilers;
     private Supplier<ScenarioTree> written = () -> ScenarioTree.of(scenario());
 
-    /** Whether the experiment prints between its runs. The verdict then follows its text instead of splitting it. */
-    private boolean printsBetweenRuns;
-
-    private boolean isSummary;
     private int workers = Runtime.getRuntime().availableProcessors();
     private boolean areWorkersRequested;
-
-    /** Screen lines taken by the heading and by what the command prints after the experiment. */
-    private int reservedLines;
 
     TerminalSession(
             CommandSession session,
@@ -121,13 +96,12 @@ final class TerminalSession implements ExperimentSession {
         this.artifacts = artifacts;
         this.thresholds = thresholds;
         this.alerts = new AlertLines(session);
-        this.capture = new OutputCapture(this::forwardOutput);
+        this.output = new ExperimentOutput(session);
     }
 
     /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
     void summarize(int trailingLines) {
-        isSummary = true;
-        reservedLines = trailingLines;
+        output.summarize(trailingLines);
     }
 
     /** Sets the number of threads, for trials or for one long run. */
@@ -163,40 +137,11 @@ final class TerminalSession implements ExperimentSession {
     }
 
     void printHeading() {
-        printLine("seed " + seed() + "   scenario " + scenario.name());
-        if (isSummary) {
-            printNotes(scenario.notes().stream().map(note -> "note: " + note).toList());
-        } else if (!json) {
-            session.notes(List.of(scenario));
-        }
+        output.printHeading("seed " + seed() + "   scenario " + scenario.name());
+        output.printNotes(scenario);
         if (parameters != null) {
-            printLine("experiment " + LockstepMapper.json().write(parameters));
+            output.printHeading("experiment " + LockstepMapper.json().write(parameters));
         }
-    }
-
-    private void printLine(String line) {
-        session.status(line);
-        reservedLines += screenLines(line.lines().toList());
-    }
-
-    /** Prints notes. A summary has only the first, and counts the rest. */
-    private void printNotes(List<String> notes) {
-        if (!isSummary) {
-            notes.forEach(session::status);
-            return;
-        }
-        notes.stream()
-                .limit(SUMMARY_NOTES)
-                .forEach(note -> RunReport.fit(note, LINES_PER_NOTE).forEach(this::printLine));
-        if (notes.size() > SUMMARY_NOTES) {
-            printLine("note: " + (notes.size() - SUMMARY_NOTES) + " more, shown by --verbose");
-        }
-    }
-
-    private static int screenLines(List<String> lines) {
-        return lines.stream()
-                .mapToInt(line -> 1 + (line.length() - 1) / SUMMARY_COLUMNS)
-                .sum();
     }
 
     @Override
@@ -244,12 +189,12 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public PrintStream out() {
-        return capture.out();
+        return output.out();
     }
 
     @Override
     public RunResult run(Scenario scenario, long seed) {
-        beforeRun();
+        output.beforeRun();
         try (ProgressForecast forecast = forecast(1)) {
             try {
                 return run(scenario, seed, forecast);
@@ -288,10 +233,15 @@ final class TerminalSession implements ExperimentSession {
                     .ifPresent(reason -> session.err().println("note: the simulation ran on one thread: " + reason));
         }
         artifacts.saveMain(run, result);
-        checks = checks.plus(result.checks());
-        noteCounts.add("", result);
+        count(result);
         thresholds.add(result, windows, "with seed " + seed);
         return result;
+    }
+
+    private void count(RunResult result) {
+        checks = checks.plus(result.checks());
+        noteCounts.add("", result);
+        output.afterRun();
     }
 
     private RunResult execute(Run run, ProgressListener listener) {
@@ -311,7 +261,7 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public List<RunResult> runTrials(int count, IntFunction<Trial> trialOf) {
-        beforeRun();
+        output.beforeRun();
         return session.watchingInterrupt(() -> trialResults(count, trialOf));
     }
 
@@ -335,8 +285,7 @@ final class TerminalSession implements ExperimentSession {
                     FinishedTrial ended = pool.take();
                     session.requireNotAbandoned();
                     results.add(ended.result());
-                    noteCounts.add("", ended.result());
-                    checks = checks.plus(ended.result().checks());
+                    count(ended.result());
                     artifacts.saveTrial(ended.run(), ended.result());
                     thresholds.add(
                             ended.result(),
@@ -377,16 +326,17 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public void print(RunResult result) {
-        release();
+        output.release();
         shown = result;
         if (json) {
             printJson(new ExtendedObject(result, "notes", scenario.notes()));
         } else {
             RunDetails ofResult = detailsOf(result);
-            waiting = new Reported(
+            output.hold(new ExperimentOutput.Result(
                     maxLines -> RunReport.summary(result, maxLines, session.isInteractive()),
                     () -> RunReport.lead(result),
-                    out -> RunReport.printTables(result, ofResult, out));
+                    List.of(),
+                    out -> RunReport.printTables(result, ofResult, out)));
         }
     }
 
@@ -403,7 +353,7 @@ final class TerminalSession implements ExperimentSession {
     public void printTrials(
             List<RunResult> results, SortedMap<String, double[]> measured, SortedMap<String, Long> counts) {
         TrialsReport report = TrialsReport.of(parameters, results, measured, counts);
-        release();
+        output.release();
         shownTrials = report;
         plottedTrial =
                 results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
@@ -411,17 +361,17 @@ final class TerminalSession implements ExperimentSession {
             String listed = listedSeeds();
             printJson(listed == null ? report : new ExtendedObject(report, "seeds", listed));
         } else {
-            printNotes(FaultNotes.of(noteCounts));
-            waiting = new Reported(
+            output.hold(new ExperimentOutput.Result(
                     maxLines -> report.summary(listedSeeds(), maxLines, session.isInteractive()),
                     report::lead,
-                    out -> report.printTables(out, listedSeeds()));
+                    FaultNotes.of(noteCounts),
+                    out -> report.printTables(out, listedSeeds())));
         }
     }
 
     @Override
     public void printJson(Object value) {
-        release();
+        output.release();
         session.printJson(thresholds.inJson(FaultNotes.inJson(value, noteCounts)));
     }
 
@@ -433,14 +383,14 @@ final class TerminalSession implements ExperimentSession {
     Page page(String command) {
         if (shown != null) {
             Page page = ExperimentPage.extend(
-                    RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), capture.blocks(), checks, 1);
+                    RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), output.blocks(), checks, 1);
             return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
         }
         Page page = shownTrials == null
-                ? ExperimentPage.of(scenario, seed(), capture.blocks(), checks, thresholds, command)
+                ? ExperimentPage.of(scenario, seed(), output.blocks(), checks, thresholds, command)
                 : ExperimentPage.extend(
                         TrialsPage.of(scenario, shownTrials, listedSeeds(), plottedTrial, thresholds, command),
-                        capture.blocks(),
+                        output.blocks(),
                         checks,
                         shownTrials.trials());
         return FaultNotes.on(page, noteCounts);
@@ -451,28 +401,15 @@ final class TerminalSession implements ExperimentSession {
         return artifacts.capsules().stream().reduce((first, second) -> second);
     }
 
-    /** Prints the experiment's own text at once, unless a verdict may yet precede it. */
-    private void forwardOutput() {
-        if (waiting == null && (printsBetweenRuns || checks.runs().total() == 0)) {
-            session.out().print(capture.take());
-            session.out().flush();
-        }
-    }
-
-    private void beforeRun() {
-        printsBetweenRuns |= capture.hasUntaken();
-        release();
-    }
-
     /** Prints what is known of an experiment that was interrupted or threw an exception. */
     void abort() {
         if (json || checks.runs().total() == 0) {
-            release();
-        } else if (waiting == null) {
-            release();
+            output.release();
+        } else if (!output.holdsResult()) {
+            output.release();
             outcome().print(session.out());
         } else {
-            printWaiting(outcome(), session.out());
+            output.releaseWith(outcome());
         }
         session.out().flush();
     }
@@ -481,47 +418,19 @@ final class TerminalSession implements ExperimentSession {
         return new Summary().thresholds(thresholds).findings(replayLines());
     }
 
-    /** Prints what the experiment has reported so far, because more follows. */
-    private void release() {
-        printWaiting(new Summary(), session.out());
-        session.out().flush();
-    }
-
-    /** Prints the waiting result, with additions to its summary and the experiment's own output. */
-    private void printWaiting(Summary additions, PrintStream out) {
-        String text = capture.take();
-        List<String> output = text.lines().toList();
-        Reported result = waiting;
-        waiting = null;
-        if (result == null) {
-            out.print(text);
-        } else if (isSummary) {
-            // thresholds, replay commands and the experiment's own output are never truncated
-            int room = SUMMARY_LINES
-                    - reservedLines
-                    - screenLines(additions.results(output).lines());
-            result.summary
-                    .apply(Math.max(MIN_SUMMARY_LINES, room))
-                    .with(additions)
-                    .print(out);
-        } else {
-            result.lead.get().with(additions.results(output)).printBefore(result.tables, out);
-        }
-    }
-
     /** Prints the verdict, any failures and the results, and returns the exit code. */
     int finish() {
         boolean hasOtherRuns =
                 checks.runs().total() > (shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0);
         if (json) {
-            release();
+            output.release();
             if (hasOtherRuns && checks.status() != CheckStatus.PASSED) {
                 printChecks(session.messages());
             }
             thresholds.print(session.messages());
             replayLines().forEach(session.messages()::println);
-        } else if (waiting != null && !hasOtherRuns) {
-            printWaiting(outcome(), session.out());
+        } else if (output.holdsResult() && !hasOtherRuns) {
+            output.releaseWith(outcome());
         } else {
             printOwnTables(outcome());
         }
@@ -531,16 +440,14 @@ final class TerminalSession implements ExperimentSession {
 
     /** Prints the output of an experiment that does not report its runs as one result. */
     private void printOwnTables(Summary outcome) {
-        outcome.results(Summary.linesOf(out -> printWaiting(new Summary(), out)));
+        outcome.results(output.take());
         if (shownTrials == null) {
             outcome.results(FaultNotes.of(noteCounts));
         }
         if (checks.runs().total() == 0) {
             outcome.print(session.out());
-        } else if (isSummary) {
-            Summary.of(checks).with(outcome).print(session.out());
         } else {
-            Summary.of(checks).with(outcome).printBefore(this::printChecks, session.out());
+            output.print(Summary.of(checks).with(outcome), this::printChecks);
         }
     }
 
