@@ -57,7 +57,6 @@ public final class EveryFieldScenarios {
         public void control(Window window, Controls controls) {}
     }
 
-    /** Writes the files that the scenarios name to a directory. */
     /** A custom invariant with settings. */
     public record IdleInvariant(int limit) implements Invariant {
         @Override
@@ -69,6 +68,7 @@ public final class EveryFieldScenarios {
         public void observe(long timeNanos, int node, ProtocolEvent event) {}
     }
 
+    /** Writes the files that the scenarios name to a directory. */
     public EveryFieldScenarios(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
         Files.writeString(directory.resolve("trace.csv"), "at_s,kind\n1,put\n1,get\n3,get\n");
@@ -172,7 +172,8 @@ public final class EveryFieldScenarios {
     private boolean isValid(JsonNode fields) {
         try {
             bind(fields);
-            return true;
+            // only a run shows that the nodes have no threads
+            return fields.path("options").has("jars") || fields.findValue("slowThreads") == null;
         } catch (IllegalArgumentException rejected) {
             return false;
         }

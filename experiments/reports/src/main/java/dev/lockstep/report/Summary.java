@@ -75,7 +75,6 @@ public final class Summary {
 
     /** Adds the results of a command. Its own verdict precedes those that are no worse. */
     public Summary with(Summary command) {
-
         verdicts.addAll(0, command.verdicts);
         findings.addAll(command.findings);
         results.addAll(command.results);

@@ -89,7 +89,6 @@ final class Timeline {
     }
 
     private String window(List<FaultWindow> faults) {
-
         char[] line = "·".repeat(columns).toCharArray();
         for (FaultWindow fault : faults) {
             int from = (int) (fault.fromSeconds() / secondsPerColumn);

@@ -129,7 +129,11 @@ public final class RunCoverage {
         }
         if (value instanceof Record group) {
             addOptions(path + ".", group);
-        } else if (value != null && !path.equals(ClassPathEntries.OPTION)) {
+        } else if (value instanceof Map<?, ?> groups
+                && !groups.isEmpty()
+                && groups.values().stream().allMatch(Record.class::isInstance)) {
+            groups.forEach((name, group) -> addOptions(path + "." + name + ".", (Record) group));
+        } else if (value != null && !component.getName().equals(ClassPathEntries.OPTION)) {
             // a class path would seem to vary between checkouts
             numbers.put(path, value instanceof Duration time ? DurationText.format(time) : value.toString());
         }
