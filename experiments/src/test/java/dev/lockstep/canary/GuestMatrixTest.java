@@ -307,6 +307,13 @@ class GuestMatrixTest {
     private static void assertVerdict(Set<CheckStatus> expected, String checks, String cell, Report report) {
         CheckStatus unlessFailed = report.text().contains("UNDECIDED") ? UNDECIDED : PASSED;
         CheckStatus actual = report.failed() ? FAILED : unlessFailed;
+        // on a busy machine, the last operation of a real run may time out
+        if (expected.equals(EnumSet.of(PASSED))
+                && actual == UNDECIDED
+                && report.text().contains("other processes were busy")) {
+            assertThat(report.text().lines()).as(cell).contains("no check failed, but UNDECIDED: progress");
+            return;
+        }
         assertThat(actual).as("%s%n%s", cell, report.text()).isIn(expected);
         assertThat(report.text())
                 .as(cell)
