@@ -2,6 +2,7 @@ package dev.lockstep.laws;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import com.google.common.primitives.Longs;
 import dev.lockstep.gossip.broadcast.BroadcastEvent;
 import dev.lockstep.gossip.rumor.RumorEvent;
 import dev.lockstep.groups.GroupIds;
@@ -102,8 +103,10 @@ final class Quantities implements ToDoubleFunction<String> {
 
     private void putOperations() {
         Duration stop = Objects.requireNonNullElse(scenario.workload().stop(), scenario.duration());
-        long loadNanos = Math.min(run.endNanos, stop.toNanos())
-                - scenario.workload().start().toNanos();
+        // final reads continue after the duration
+        long loadNanos =
+                Longs.min(run.endNanos, stop.toNanos(), scenario.duration().toNanos())
+                        - scenario.workload().start().toNanos();
         values.put("$loadSeconds", onlyIf(loadNanos > 0, loadNanos / 1e9));
         values.put("$meanInFlight", onlyIf(loadNanos > 0, integrateInFlight() / loadNanos));
         values.put("$fastestMillis", onlyIf(latencyMillis.getCount() > 0, latencyMillis.getMin()));
@@ -207,6 +210,7 @@ final class Quantities implements ToDoubleFunction<String> {
         values.put("$liveReplicas", scenario.nodes() - down.open.size());
         values.put("$longestDown", down.longestSeconds());
         values.put("$longestBehindAfterRestart", behind.longestSeconds());
+        values.put("$preloadedEntries", scenario.initialRecords().isEmpty() ? 0 : 1);
         values.put("$highestApplied", max(Arrays.stream(applied).asDoubleStream()));
     }
 

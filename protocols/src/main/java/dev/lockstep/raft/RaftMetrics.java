@@ -68,7 +68,8 @@ final class RaftMetrics {
                     .lowerIsBetter()
                     .absentWhen("there was no such period")
                     .acrossGroups(Metric.Aggregation.MAX),
-            Metric.count("committedEntries", "Highest commit index.").neutral(),
+            Metric.count("committedEntries", "Highest index that was committed during the run.")
+                    .neutral(),
             Metric.count("batches", "Batches of entries that leaders released for replication.")
                     .neutral(),
             Metric.number("entriesPerBatchMean", "Mean number of entries in a batch.")
