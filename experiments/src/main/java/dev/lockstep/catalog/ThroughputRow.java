@@ -13,7 +13,7 @@ import dev.lockstep.scenario.TrafficByKind;
  * @param limitPerSecond the throughput at saturation, from {@link LeaderLoad#limitPerSecond}
  * @param boundPerSecond the upper bound for this number of clients, from {@link LeaderLoad#boundPerSecond}
  * @param measuredPerSecond the simulated throughput
- * @param cpuShare the utilization of the leader's CPU
+ * @param cpuShare the utilization of the leader's CPU under load
  * @param cardShare the utilization of the leader's NIC
  */
 public record ThroughputRow(
@@ -30,7 +30,9 @@ public record ThroughputRow(
     /** The server that leads from the start of each run. */
     static final int LEADER = 0;
 
-    static ThroughputRow of(LeaderLoad.Setup setup, int clients, double startSeconds, RunResult result) {
+    /** Creates a row. {@code idleCpuSeconds} is the leader's CPU time before the load starts. */
+    static ThroughputRow of(
+            LeaderLoad.Setup setup, int clients, double startSeconds, double idleCpuSeconds, RunResult result) {
         LeaderLoad load = LeaderLoad.of(setup);
         double seconds = result.virtualSeconds() - startSeconds;
         return new ThroughputRow(
@@ -41,7 +43,7 @@ public record ThroughputRow(
                 load.limitPerSecond(),
                 load.boundPerSecond(clients),
                 measured(result, startSeconds),
-                result.nodeCpuSeconds().get(LEADER) / seconds,
+                (result.nodeCpuSeconds().get(LEADER) - idleCpuSeconds) / seconds,
                 nicSeconds(setup, result) / seconds);
     }
 

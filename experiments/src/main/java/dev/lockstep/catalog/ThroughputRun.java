@@ -5,11 +5,13 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Topology;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OperationMix;
@@ -96,8 +98,11 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
 
     /** Returns the table row for the result of this run. */
     ThroughputRow row(RunResult result) {
-        double startSeconds = scenario.workload().start().toNanos() / NANOS_PER_SECOND;
-        return ThroughputRow.of(setup, scenario.clients(), startSeconds, result);
+        long startNanos = scenario.workload().start().toNanos();
+        Simulation idle = Runner.prepare(scenario, result.seed()).simulation();
+        idle.runUntil(startNanos);
+        double idleCpuSeconds = idle.cpuNanos(ThroughputRow.LEADER) / NANOS_PER_SECOND;
+        return ThroughputRow.of(setup, scenario.clients(), startNanos / NANOS_PER_SECOND, idleCpuSeconds, result);
     }
 
     private static LeaderLoad.Setup setup(Scenario scenario, int valueBytes) {

@@ -45,6 +45,11 @@ class RaftThroughputTest {
         assertThat(binds.equals("CPU") ? row.cpuShare() : row.cardShare()).isBetween(0.97, 1.03);
     }
 
+    @Test
+    void utilizationExcludesTheHeartbeatsBeforeTheLoad() {
+        assertThat(row(BASE, SMALL, 9, 64).cpuShare()).isBetween(0.99, 1.0001);
+    }
+
     @ParameterizedTest
     @CsvSource({"100, 3", "100, 8", "4000, 5"})
     void oneClientWaitsAsLongAsTheClosedFormSays(int valueBytes, int servers) {
