@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.scenario.ScenarioSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +57,13 @@ record ScenarioField(String protocol, List<String> path, List<String> siblings, 
         if (schema.has("items")) {
             forms.addAll(forms(root, schema.path("items")));
         }
-        Streams.concat(schema.path("anyOf").valueStream(), schema.path("oneOf").valueStream())
+        Streams.concat(JsonNodes.values(schema.path("anyOf")), JsonNodes.values(schema.path("oneOf")))
                 .forEach(choice -> forms.addAll(forms(root, choice)));
         return forms;
     }
 
     private Stream<Map.Entry<String, JsonNode>> members() {
-        return forms.stream().flatMap(form -> form.path("properties").propertyStream());
+        return forms.stream().flatMap(form -> form.path("properties").properties().stream());
     }
 
     /** Returns the path as {@code --set} takes it, without list indexes. */
@@ -104,7 +105,7 @@ record ScenarioField(String protocol, List<String> path, List<String> siblings, 
                         fact(
                                 "values",
                                 forms.stream()
-                                        .flatMap(form -> form.path("enum").valueStream())
+                                        .flatMap(form -> JsonNodes.values(form.path("enum")))
                                         .map(JsonNode::asText)),
                         fact("fields", members().map(Map.Entry::getKey)),
                         fact("default", Stream.of(forms.get(0).path("default").asText(""))))

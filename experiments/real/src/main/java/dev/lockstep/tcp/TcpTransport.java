@@ -16,8 +16,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
@@ -83,14 +82,13 @@ public final class TcpTransport implements Transport {
         this.nodes = nodes;
         this.receiver = receiver;
         windows = new ReceiveWindows(nodes);
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(
-                Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                task -> {
+        @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
+        EventLoopGroup group =
+                new NioEventLoopGroup(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), task -> {
                     Thread thread = new Thread(task, "lockstep-tcp-" + (threads.size() + 1));
                     threads.add(thread);
                     return thread;
-                },
-                NioIoHandler.newFactory());
+                });
         loops = group;
         ServerBootstrap server = new ServerBootstrap()
                 .group(group)

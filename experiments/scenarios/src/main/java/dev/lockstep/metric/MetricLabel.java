@@ -60,7 +60,7 @@ public record MetricLabel(String text, String unit) {
             .put("tAveCycles", new MetricLabel("mean delivery time", "cycles"))
             .put("tLastCycles", new MetricLabel("time to last delivery", "cycles"))
             .put("tLastSeconds", new MetricLabel("time to last delivery", "s"))
-            .buildOrThrow();
+            .build();
 
     /** Returns the label of a metric. */
     public static MetricLabel of(Metric metric) {

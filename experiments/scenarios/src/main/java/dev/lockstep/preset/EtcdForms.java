@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
+import dev.lockstep.data.JsonNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -114,10 +115,10 @@ final class EtcdForms {
             readWords(words, found);
             // alternatives must agree, whereas in a plain sequence the last value wins
             if (hasBranches) {
-                found.forEachEntry(this::put);
+                JsonNodes.forEachField(found, this::put);
             }
         }
-        found.forEachEntry(this::put);
+        JsonNodes.forEachField(found, this::put);
     }
 
     private void readObject(JsonNode object, boolean isManifest) {
@@ -130,7 +131,7 @@ final class EtcdForms {
         if (object.path("local").isObject() || object.path("kind").asText().equals("ClusterConfiguration")) {
             flat.put(LAUNCHER, "kubeadm");
         }
-        object.forEachEntry((name, value) -> {
+        JsonNodes.forEachField(object, (name, value) -> {
             boolean isComposeAnchor = name.startsWith("x-") && object.has("services");
             if (!isComposeAnchor
                     && !normalized(name).matches(ENVIRONMENT + "|" + COMMAND + "|metadata|status|initcontainers")) {
@@ -172,8 +173,7 @@ final class EtcdForms {
     }
 
     private static JsonNode etcdContainer(JsonNode containers) {
-        List<JsonNode> matching = containers
-                .valueStream()
+        List<JsonNode> matching = JsonNodes.values(containers)
                 .filter(container -> containers.size() == 1
                         || container.path("name").asText().equals("etcd"))
                 .toList();
@@ -185,9 +185,10 @@ final class EtcdForms {
 
     private void readEnvironment(JsonNode environment) {
         ObjectNode found = flat.objectNode();
-        environment.forEachEntry(
+        JsonNodes.forEachField(
+                environment,
                 (name, value) -> assign(name, value.asText(isModeled(name) ? "<from the shell>" : ""), found));
-        found.forEachEntry(this::put);
+        JsonNodes.forEachField(found, this::put);
         if (!environment.isObject()) {
             read(environment, false);
         }
@@ -207,7 +208,7 @@ final class EtcdForms {
             }
         }
         readWords(words, found);
-        found.forEachEntry(this::put);
+        JsonNodes.forEachField(found, this::put);
     }
 
     /** Reads flags and assignments, and skips other words, such as the program. As in etcd, the last value wins. */
@@ -308,7 +309,7 @@ final class EtcdForms {
     }
 
     private static List<JsonNode> valuesOf(JsonNode object, String keys) {
-        return object.propertyStream()
+        return object.properties().stream()
                 .filter(field -> normalized(field.getKey()).matches(keys))
                 .map(Map.Entry::getValue)
                 .toList();

@@ -1,6 +1,7 @@
 package dev.lockstep.preset;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.Suggestions;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,10 @@ final class IgnoredSettings {
     /** Returns a copy with a placeholder for each value that is not needed. */
     static ObjectNode redacted(ObjectNode settings, Predicate<String> isNeeded) {
         ObjectNode copy = settings.objectNode();
-        settings.forEachEntry((name, value) ->
-                copy.set(name, isNeeded.test(name) || value.isNull() ? value : copy.textNode(REDACTED)));
+        JsonNodes.forEachField(
+                settings,
+                (name, value) ->
+                        copy.set(name, isNeeded.test(name) || value.isNull() ? value : copy.textNode(REDACTED)));
         return copy;
     }
 

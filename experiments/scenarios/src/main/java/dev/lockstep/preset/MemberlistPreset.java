@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.JsonNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +51,11 @@ final class MemberlistPreset implements Preset {
                 name -> defaults.known().stream().anyMatch(known -> defaults.isSameName(known, name));
         ObjectNode settings = parsed(written);
         ObjectNode kept = IgnoredSettings.redacted(settings, isModeled);
-        settings.forEachEntry((name, value) -> {
+        JsonNodes.forEachField(settings, (name, value) -> {
             if (value.isContainerNode()
                     && (defaults.isSameName(name, LAN.block()) || defaults.isSameName(name, WAN.block()))) {
                 ObjectNode block = kept.objectNode();
-                (value.isArray() ? value : List.of(value)).forEach(part -> part.forEachEntry(block::set));
+                (value.isArray() ? value : List.of(value)).forEach(part -> JsonNodes.forEachField(part, block::set));
                 kept.set(name, IgnoredSettings.redacted(block, isModeled));
             }
         });

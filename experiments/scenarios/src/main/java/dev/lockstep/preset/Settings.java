@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.data.Suggestions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -116,7 +117,7 @@ final class Settings {
         }
         Optional<String> text = Optional.ofNullable(value)
                 .map(node -> node.isArray()
-                        ? node.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                        ? JsonNodes.values(node).map(JsonNode::asText).collect(Collectors.joining(","))
                         : node.asText())
                 .filter(string -> !string.isBlank());
         effective.put(

@@ -94,7 +94,7 @@ public final class ClassPathEntries {
 
     /** Returns the lists of entries in a tree of options: its own, and that of each kind of node. */
     public static List<ArrayNode> listsIn(JsonNode options) {
-        return Stream.concat(Stream.of(options), options.path("kinds").valueStream())
+        return Stream.concat(Stream.of(options), JsonNodes.values(options.path("kinds")))
                 .map(owner -> owner.path(OPTION))
                 .filter(JsonNode::isArray)
                 .map(ArrayNode.class::cast)

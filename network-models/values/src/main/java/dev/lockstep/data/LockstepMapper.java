@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.cfg.MapperBuilder;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -21,6 +22,7 @@ import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class LockstepMapper {
 
     private static final LockstepMapper JSON =
-            new LockstepMapper(configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
-    private static final LockstepMapper YAML = new LockstepMapper(configure(YAMLMapper.builder(
+            new LockstepMapper(() -> configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
+    private static final LockstepMapper YAML = new LockstepMapper(() -> configure(YAMLMapper.builder(
                     YAMLFactory.builder().stringQuotingChecker(new YamlQuotes()).build())
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
@@ -43,11 +45,13 @@ public final class LockstepMapper {
 
     private static final Pattern JSON_START = Pattern.compile("\\s*(/|[\\[{][\\s\\[{]*\")");
 
-    private final ObjectMapper mapper;
+    private final Supplier<ObjectMapper> factory;
     private final boolean isYaml;
+    private volatile ObjectMapper mapper;
 
-    private LockstepMapper(ObjectMapper mapper) {
-        this.mapper = mapper;
+    private LockstepMapper(Supplier<ObjectMapper> factory) {
+        this.factory = factory;
+        this.mapper = factory.get();
         this.isYaml = mapper instanceof YAMLMapper;
     }
 
@@ -64,8 +68,10 @@ public final class LockstepMapper {
     /** Drops the cached serializers and deserializers, which would keep the classes of a closed plug-in loaded. */
     @Internal
     public static void clearCaches() {
-        JSON.mapper.clearCaches();
-        YAML.mapper.clearCaches();
+        // before Jackson 2.19, a mapper cannot drop its deserializers
+        JSON.mapper = JSON.factory.get();
+        YAML.mapper = YAML.factory.get();
+        TypeFactory.defaultInstance().clearCache();
     }
 
     /** Parses a value of the given type. */

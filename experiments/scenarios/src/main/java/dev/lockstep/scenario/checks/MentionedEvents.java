@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.ConstantPool;
+import dev.lockstep.data.JsonNodes;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.ApplicationEvent;
@@ -43,7 +44,7 @@ record MentionedEvents(Set<String> types, Set<String> names) {
         types.remove(ProtocolEvent.class.getName());
         if (settings != null) {
             settings.forEach(value ->
-                    Stream.concat(Stream.of(value), value.valueStream()).forEach(item -> names.add(item.asText())));
+                    Stream.concat(Stream.of(value), JsonNodes.values(value)).forEach(item -> names.add(item.asText())));
         }
         return new MentionedEvents(types, names);
     }
