@@ -1,7 +1,7 @@
 package dev.lockstep.cli;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.cli.WatchedInputs.Changes;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.InvalidInputException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -1,6 +1,6 @@
 package dev.lockstep.property;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.guided.StepRecorder;
 import dev.lockstep.fault.Fault;

@@ -57,9 +57,7 @@ final class Layout {
         };
         return text == null
                 ? current
-                : Splitter.on(' ')
-                        .omitEmptyStrings()
-                        .splitToStream(text)
+                : Splitter.on(' ').omitEmptyStrings().splitToList(text).stream()
                         .map(this::parse)
                         .toList();
     }

@@ -68,8 +68,9 @@ public record MetricLabel(String text, String unit) {
         if (irregular != null) {
             return irregular;
         }
-        List<String> words = new ArrayList<>(
-                WORDS.splitToStream(metric.name()).map(MetricLabel::lowerCase).toList());
+        List<String> words = new ArrayList<>(WORDS.splitToList(metric.name()).stream()
+                .map(MetricLabel::lowerCase)
+                .toList());
         moveStatisticFirst(words);
         String unit = extractUnit(words, metric.unit());
         words.replaceAll(MetricLabel::spelled);

@@ -279,8 +279,7 @@ final class EtcdForms {
     /** Returns whether a value consists of arguments. Any other value is not split, because it may be a secret. */
     private static boolean hasFlags(String value) {
         return value.matches("(?s)\\s*--[a-z].*")
-                || Splitter.onPattern("[\\s=]")
-                        .splitToStream(value)
+                || Splitter.onPattern("[\\s=]").splitToList(value).stream()
                         .anyMatch(word -> word.startsWith("-") && isModeled(word));
     }
 

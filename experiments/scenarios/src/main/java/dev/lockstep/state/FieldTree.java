@@ -2,7 +2,6 @@ package dev.lockstep.state;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.graph.Traverser;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.protocol.Operation;
@@ -12,6 +11,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -205,9 +205,12 @@ public final class FieldTree {
     /** Returns the current values by path, each object followed by its parts. */
     public Map<String, Slot> values() {
         Map<String, Slot> values = new LinkedHashMap<>();
-        for (Slot slot :
-                Traverser.<Slot>forTree(owner -> owner.children.values()).depthFirstPreOrder(root.children.values())) {
+        List<Slot> pending = new ArrayList<>(root.children.values());
+        Collections.reverse(pending);
+        while (!pending.isEmpty()) {
+            Slot slot = pending.remove(pending.size() - 1);
             values.put(slot.path, slot);
+            pending.addAll(Lists.reverse(List.copyOf(slot.children.values())));
         }
         return values;
     }

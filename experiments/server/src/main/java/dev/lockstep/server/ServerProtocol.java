@@ -2,9 +2,9 @@ package dev.lockstep.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.Comparators;
 import com.google.common.io.Resources;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;

@@ -1,6 +1,6 @@
 package dev.lockstep.scorecard;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.measure.Deadline;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.lockstep.shrink;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;

@@ -13,6 +13,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LogContext;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -132,7 +133,7 @@ public final class Shrinker {
                         && System.nanoTime() - startNanos > limits.longest().toNanos());
         Supplier<Stopwatch> sinceOver = Suppliers.memoize(Stopwatch::createStarted);
         BooleanSupplier isLate =
-                () -> isOver.getAsBoolean() && sinceOver.get().elapsed().compareTo(SHORT_RUN_TIME) > 0;
+                () -> isOver.getAsBoolean() && sinceOver.get().elapsed(TimeUnit.NANOSECONDS) > SHORT_RUN_TIME.toNanos();
         ProgressListener cancelling = ProgressListener.cancellingWhen(() -> isLate.getAsBoolean()
                 || (isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS));
         Violation found = OrderedExecutor.callUnless(isLate, () -> run.findViolation(cancelling))

@@ -1,6 +1,6 @@
 package dev.lockstep.shrink;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.checks;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.groups.GroupIds;

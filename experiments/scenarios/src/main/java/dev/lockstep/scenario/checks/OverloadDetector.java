@@ -1,6 +1,6 @@
 package dev.lockstep.scenario.checks;
 
-import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.Doubles;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.GroupNodes;
@@ -31,15 +31,14 @@ final class OverloadDetector {
     /** Several groups share their readings at this resolution, because each stop of the run visits every partition. */
     private static final long SHARED_STEP_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 100;
 
-    private record Counters(
-            long inboxNanos, int departures, long diskNanos, long syncs, ImmutableDoubleArray networkNanos) {
+    private record Counters(long inboxNanos, int departures, long diskNanos, long syncs, List<Double> networkNanos) {
 
         double networkNanos(int queue) {
             return networkNanos.isEmpty() ? 0 : networkNanos.get(queue);
         }
     }
 
-    private static final Counters NONE = new Counters(0, 0, 0, 0, ImmutableDoubleArray.of());
+    private static final Counters NONE = new Counters(0, 0, 0, 0, List.of());
 
     private final GroupNodes group;
     private final long fromNanos;
@@ -112,7 +111,7 @@ final class OverloadDetector {
                         host.hooks().inboxDepartures(node),
                         host.diskNanos(node),
                         host.hooks().syncs(node),
-                        ImmutableDoubleArray.copyOf(network.queueWorkNanos(node, false))))
+                        Doubles.asList(network.queueWorkNanos(node, false).clone())))
                 .toList();
     }
 
@@ -136,7 +135,7 @@ final class OverloadDetector {
             } else if (written > waitNanos / 2 && written / Math.max(1, syncs) > normalNanos) {
                 return "the disk of " + name + " was overloaded";
             }
-            for (int queue = 0; queue < end.networkNanos.length(); queue++) {
+            for (int queue = 0; queue < end.networkNanos.size(); queue++) {
                 if (end.networkNanos(queue) - earlier.get(node).networkNanos(queue) > SATURATED * waitNanos) {
                     return "the " + ModeledNetwork.queueName(queue) + " of " + name + " may have been saturated";
                 }

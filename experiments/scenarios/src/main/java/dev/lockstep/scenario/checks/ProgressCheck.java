@@ -1,8 +1,8 @@
 package dev.lockstep.scenario.checks;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Comparators;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.AnySuccess;

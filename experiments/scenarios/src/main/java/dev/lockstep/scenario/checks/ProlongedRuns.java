@@ -1,8 +1,8 @@
 package dev.lockstep.scenario.checks;
 
-import com.google.common.collect.Comparators;
 import com.google.common.primitives.Ints;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;

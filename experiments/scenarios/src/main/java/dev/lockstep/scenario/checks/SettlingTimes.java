@@ -1,6 +1,6 @@
 package dev.lockstep.scenario.checks;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.faults.FaultEnds;

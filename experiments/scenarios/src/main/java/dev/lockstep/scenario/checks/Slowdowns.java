@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.checks;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultHandler.Slowdown;
 import dev.lockstep.fault.FaultType;

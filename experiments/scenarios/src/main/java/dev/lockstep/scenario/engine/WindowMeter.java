@@ -1,9 +1,9 @@
 package dev.lockstep.scenario.engine;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Comparators;
 import dev.lockstep.control.TransferAction;
 import dev.lockstep.control.Window;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.MachineTargets;

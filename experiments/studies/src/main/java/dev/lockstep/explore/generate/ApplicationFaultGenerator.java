@@ -1,6 +1,6 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
 import dev.lockstep.explore.generate.FaultVariant.Slot;
 import dev.lockstep.fault.Fault;

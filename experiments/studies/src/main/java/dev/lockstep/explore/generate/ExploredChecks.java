@@ -1,6 +1,6 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;

@@ -1,7 +1,7 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;

@@ -1,7 +1,7 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;

@@ -1,6 +1,6 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;

@@ -1,7 +1,7 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;

@@ -1,7 +1,7 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.explore.generate.ShortRun.Setting;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;

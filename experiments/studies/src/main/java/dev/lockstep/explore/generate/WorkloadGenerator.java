@@ -1,7 +1,7 @@
 package dev.lockstep.explore.generate;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.data.ByteSize;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Scenario;

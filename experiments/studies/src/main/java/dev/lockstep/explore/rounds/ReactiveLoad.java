@@ -1,6 +1,6 @@
 package dev.lockstep.explore.rounds;
 
-import com.google.common.collect.Comparators;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.lockstep.explore.rounds;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.host.Observer;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyedDraw;

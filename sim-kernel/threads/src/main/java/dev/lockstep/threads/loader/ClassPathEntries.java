@@ -53,8 +53,7 @@ final class ClassPathEntries {
                     .toList();
         }
         return loader.equals(ClassLoader.getSystemClassLoader())
-                ? Splitter.on(File.pathSeparatorChar)
-                        .splitToStream(System.getProperty("java.class.path", ""))
+                ? Splitter.on(File.pathSeparatorChar).splitToList(System.getProperty("java.class.path", "")).stream()
                         .map(ClassPathEntries::canonical)
                         .toList()
                 : List.of();

@@ -100,10 +100,7 @@ public final class UrlHandlers {
 
     private static Optional<URLStreamHandler> inPackages(String protocol) {
         String packages = Objects.toString(SystemProperties.getProperty("java.protocol.handler.pkgs"), "");
-        return Splitter.on('|')
-                .trimResults()
-                .omitEmptyStrings()
-                .splitToStream(packages)
+        return Splitter.on('|').trimResults().omitEmptyStrings().splitToList(packages).stream()
                 .flatMap(prefix ->
                         Plugins.createIfPresent(prefix + "." + protocol + ".Handler", URLStreamHandler.class).stream())
                 .findFirst();

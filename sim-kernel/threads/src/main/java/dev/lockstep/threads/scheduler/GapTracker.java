@@ -1,8 +1,8 @@
 package dev.lockstep.threads.scheduler;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
+import com.google.common.collect.Ordering;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProcessExit;
@@ -270,7 +270,7 @@ public final class GapTracker {
         loggedNanos = incarnation.scheduler.nowNanos();
         lastError = line.level() == LogLine.Level.ERROR ? text : "";
         if (justLogged != null) {
-            justLogged.prominence = Comparators.max(justLogged.prominence, Prominence.of(line));
+            justLogged.prominence = Ordering.<Prominence>natural().max(justLogged.prominence, Prominence.of(line));
         }
     }
 
