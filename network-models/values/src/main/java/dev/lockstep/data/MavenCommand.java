@@ -29,6 +29,14 @@ record MavenCommand(List<String> words, @Nullable Path project) {
     private static final Pattern RESOLVER_PROPERTY =
             Pattern.compile("(maven\\.(repo|wagon|resolver)|aether|https?)\\..*");
 
+    private static final Pattern PATH_PROPERTY = Pattern.compile(
+            "(maven\\.repo\\.local|settings\\.security|javax\\.net\\.ssl\\.(?:key|trust)Store)=(?!NONE\\b)(.+)");
+
+    /** Options that name files or modules of the user's build. Those that affect resolution are forwarded instead. */
+    private static final Pattern NOT_INHERITED = Pattern.compile("(?<!\\S)(?!-(?:fae|ff|fn|llr)(?!\\S))"
+            + "(?:(?:--(?:(?:global-)?(?:settings|toolchains)|file|log-file|projects|resume-from)|-(?:g?[st]|f|l|pl|rf))\\s*"
+            + "|(?:-D|--define)[=\\s]*(?=" + PATH_PROPERTY.pattern() + "))\\S+");
+
     /** Returns the command for this process. Under Maven, it has the installation and settings of the enclosing build. */
     static MavenCommand ofUser() {
         String name = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
@@ -36,8 +44,7 @@ record MavenCommand(List<String> words, @Nullable Path project) {
         List<String> arguments = new ArrayList<>(enclosingArguments());
         arguments.addAll(wordsOf("MAVEN_ARGS"));
         Optional.ofNullable(System.getProperty("maven.repo.local"))
-                .ifPresent(local ->
-                        arguments.add("-Dmaven.repo.local=" + Path.of(local).toAbsolutePath()));
+                .ifPresent(local -> arguments.add("-Dmaven.repo.local=" + local));
         return of(
                 home == null ? name : Path.of(home, "bin", name).toString(),
                 arguments,
@@ -62,17 +69,28 @@ record MavenCommand(List<String> words, @Nullable Path project) {
 
     private static List<String> forwarded(String option, String value, Path directory) {
         return switch (option) {
-            case "-D", "--define" -> RESOLVER_PROPERTY.matcher(value).matches() ? List.of("-D" + value) : List.of();
+            case "-D", "--define" -> forwardedProperty(value, directory);
             case "-P", "--activate-profiles" -> List.of("-P", value);
-            // tests run in the directory of their module, below the one in which the build started
-            default ->
-                List.of(
-                        option,
-                        nearestWith(value, directory)
-                                .orElse(directory)
-                                .resolve(value)
-                                .toString());
+            default -> List.of(option, absolute(value, directory));
         };
+    }
+
+    private static List<String> forwardedProperty(String assignment, Path directory) {
+        Matcher path = PATH_PROPERTY.matcher(assignment);
+        if (path.matches()) {
+            return List.of("-D" + path.group(1) + "=" + absolute(path.group(2), directory));
+        }
+        return RESOLVER_PROPERTY.matcher(assignment).matches() ? List.of("-D" + assignment) : List.of();
+    }
+
+    /** Tests run in the directory of their module, below the one in which the build started. */
+    private static String absolute(String file, Path directory) {
+        return nearestWith(file, directory).orElse(directory).resolve(file).toString();
+    }
+
+    /** Returns the part of {@code MAVEN_ARGS} that holds in any directory. */
+    static String inherited(String mavenArgs) {
+        return NOT_INHERITED.matcher(mavenArgs).replaceAll("").strip();
     }
 
     private static Optional<Path> nearestWith(String file, Path directory) {
@@ -115,6 +133,8 @@ record MavenCommand(List<String> words, @Nullable Path project) {
         if (project != null) {
             builder.directory(project.toFile()).environment().putIfAbsent("MAVEN_BASEDIR", project.toString());
         }
+        // Maven 3.9 puts these before its arguments, and the first value of an option wins
+        builder.environment().computeIfPresent("MAVEN_ARGS", (name, value) -> inherited(value));
         // Maven exits before the optimizing compiler pays off
         builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (users, ours) -> ours + " " + users);
         return builder;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(OS.WINDOWS)
 class MavenResolverTest {
@@ -104,6 +105,34 @@ class MavenResolverTest {
 
         assertThat(MavenCommand.of("mvn", build, directory.resolve("module")).words())
                 .containsExactly("mvn", "-s", settings.toString(), "-o", "-P", "ci", "-Dmaven.repo.local=/r");
+    }
+
+    @Test
+    void aRelativeLocalRepositoryIsThatOfTheEnclosingBuild() throws IOException {
+        Path local = Files.createDirectory(directory.resolve("local"));
+
+        assertThat(MavenCommand.of("mvn", List.of("-Dmaven.repo.local=local"), directory.resolve("module"))
+                        .words())
+                .containsExactly("mvn", "-Dmaven.repo.local=" + local);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-s a.xml",
+                "-sa.xml",
+                "--settings=a.xml",
+                "--global-settings  a.xml",
+                "-gs a.xml -t b.xml",
+                "-f a/pom.xml",
+                "-pl a,b",
+                "-l build.log",
+                "-Dmaven.repo.local=r",
+                "--define settings.security=a.xml"
+            })
+    void mavenInheritsNoArgumentThatDependsOnTheDirectory(String option) {
+        assertThat(MavenCommand.inherited("-fae -U " + option + " --strict-checksums -Dmirror=eu-s1"))
+                .isEqualToNormalizingWhitespace("-fae -U --strict-checksums -Dmirror=eu-s1");
     }
 
     /** Maven's plugin comes from the local repository of this build, so that the test needs no network. */
