@@ -1,10 +1,12 @@
 # Copy this workflow to .github/workflows in your protocol's repository.
 # It fails a pull request that regresses a metric of suite.yaml relative to the base branch,
 # and posts the comparison as one comment, which later pushes update.
-# Set the repository variable LOCKSTEP_REPOSITORY to Lockstep's repository, as OWNER/NAME.
 name: compare
 on: pull_request
 permissions: {}
+env:
+  # Replace this with Lockstep's repository. It is written here because pull requests from forks get no repository variables.
+  LOCKSTEP_REPOSITORY: OWNER/NAME
 # One run for each pull request, so that an older push cannot overwrite the comment.
 concurrency:
   group: compare-${{ github.event.pull_request.number }}
@@ -16,6 +18,10 @@ jobs:
       contents: read
     timeout-minutes: 30
     steps:
+      - if: env.LOCKSTEP_REPOSITORY == 'OWNER/NAME'
+        run: |
+          echo "::error::Set LOCKSTEP_REPOSITORY at the top of this workflow."
+          exit 1
       - uses: actions/checkout@v6
         with:
           path: after
@@ -25,7 +31,7 @@ jobs:
           path: before
       - uses: actions/checkout@v6
         with:
-          repository: ${{ vars.LOCKSTEP_REPOSITORY }}
+          repository: ${{ env.LOCKSTEP_REPOSITORY }}
           path: lockstep
       - uses: actions/setup-java@v5
         with:
@@ -77,6 +83,11 @@ jobs:
         run: |
           report=report/comparison.md
           limit=65000 # bytes; a comment can have 65,536 characters
+          # The pull request wrote the report. A zero-width space keeps @name from notifying anybody; a backslash does not.
+          if [ -s "$report" ]; then
+            LC_ALL=C sed -E $'s/@([[:alnum:]])/@\xe2\x80\x8b\\1/g' "$report" >escaped.md
+            report=escaped.md
+          fi
           {
             echo "$MARKER"
             echo "Comparison of $COMMIT with the base branch: **$RESULT**."

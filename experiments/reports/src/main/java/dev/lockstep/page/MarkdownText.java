@@ -1,9 +1,12 @@
 package dev.lockstep.page;
 
+import java.util.regex.Pattern;
+
 /** Escapes text for GitHub Flavored Markdown. */
 final class MarkdownText {
 
     private static final String SPECIAL = "\\`*_[]<>|~#&$";
+    private static final Pattern MENTION = Pattern.compile("(?<!\\p{Alnum})@(?=\\p{Alnum})");
 
     private MarkdownText() {}
 
@@ -33,6 +36,7 @@ final class MarkdownText {
             }
             escaped.append(letter);
         }
-        return escaped.toString();
+        // GitHub finds mentions after it has removed backslashes, but not across a zero-width space
+        return MENTION.matcher(escaped).replaceAll("@&#8203;");
     }
 }

@@ -70,6 +70,11 @@ class MarkdownWriterTest {
     }
 
     @Test
+    void aNameMentionsNobody() {
+        assertThat(markdown(Pages.heatMap("@team raft@5"))).startsWith("### @&#8203;team raft@5\n");
+    }
+
+    @Test
     void aFenceIsLongerThanAnyInItsText() {
         assertThat(markdown(new Preformatted("sh", "echo '```'"))).isEqualTo("````sh\necho '```'\n````\n");
     }

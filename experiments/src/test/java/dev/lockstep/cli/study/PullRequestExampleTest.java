@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class PullRequestExampleTest {
 
+    private static final Path WORKFLOW = Path.of("../docs/examples/compare-pull-request.yml");
+
     /** Stores the comments in a file, and rejects any other request. */
     private static final String GH = """
             #!/bin/sh
@@ -42,9 +44,7 @@ class PullRequestExampleTest {
     private final JsonNode step;
 
     PullRequestExampleTest() throws Exception {
-        step = LockstepMapper.yaml()
-                .readTree(Files.readString(Path.of("../docs/examples/compare-pull-request.yml")))
-                .at("/jobs/comment/steps/1");
+        step = LockstepMapper.yaml().readTree(Files.readString(WORKFLOW)).at("/jobs/comment/steps/1");
     }
 
     @BeforeEach
@@ -96,6 +96,17 @@ class PullRequestExampleTest {
         assertThat(post("success", report)).isZero();
         assertThat(comments()).singleElement().asString().endsWith(report);
         assertThat(step.get("run").textValue()).doesNotContain("${{");
+    }
+
+    @Test
+    void theCommentMentionsNobody() throws Exception {
+        assertThat(post("success", "@name, @org/team @ 5\n")).isZero();
+        assertThat(comments()).singleElement().asString().endsWith("@\u200bname, @\u200borg/team @ 5\n");
+    }
+
+    @Test
+    void theWorkflowNeedsNothingThatForksLack() {
+        assertThat(WORKFLOW).content(UTF_8).doesNotContain("vars.", "secrets.");
     }
 
     @Test
