@@ -19,6 +19,7 @@
   </licenses>
 
   <modules>
+    <module>experiments/parent</module>
     <module>sim-kernel</module>
     <module>sim-kernel/application</module>
     <module>sim-kernel/threads</module>
@@ -165,21 +166,23 @@
     <ssj.version>3.3.2</ssj.version>
     <tlatools.version>1.1.0</tlatools.version>
     <xchart.version>4.0.3</xchart.version>
+
+    <!-- The oldest supported versions, for OldestLibrariesTest. -->
+    <asm.oldest>9.6</asm.oldest>
+    <guava.oldest>21.0</guava.oldest>
+    <hdrhistogram.oldest>2.1.12</hdrhistogram.oldest>
+    <jackson.oldest>2.17.0</jackson.oldest>
+    <netty.oldest>4.1.50.Final</netty.oldest>
+    <snakeyaml.oldest>1.33</snakeyaml.oldest>
   </properties>
 
+  <!-- lockstep-bom inherits these. A library that production code may have belongs in experiments/parent/pom.xml. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -259,86 +262,6 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.esotericsoftware.kryo</groupId>
-        <artifactId>kryo5</artifactId>
-        <version>${kryo.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>tools.profiler</groupId>
-        <artifactId>jfr-converter</artifactId>
-        <version>${jfr-converter.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-base</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-commons</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-tree</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars</groupId>
-        <artifactId>echarts</artifactId>
-        <version>${echarts.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-jexl3</artifactId>
-        <version>${commons-jexl3.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-math3</artifactId>
-        <version>${commons-math3.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.yaml</groupId>
-        <artifactId>snakeyaml</artifactId>
-        <version>${snakeyaml.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jspecify</groupId>
-        <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
-      </dependency>
-      <dependency>
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
@@ -349,71 +272,12 @@
         <version>${jqwik.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.networknt</groupId>
-        <artifactId>json-schema-validator</artifactId>
-        <version>${json-schema-validator.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.duckdb</groupId>
-        <artifactId>duckdb_jdbc</artifactId>
-        <version>${duckdb.version}</version>
-        <classifier>${duckdb.classifier}</classifier>
-      </dependency>
-      <dependency>
-        <groupId>org.knowm.xchart</groupId>
-        <artifactId>xchart</artifactId>
-        <version>${xchart.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
       </dependency>
-      <dependency>
-        <groupId>org.jetbrains.lincheck</groupId>
-        <artifactId>lincheck</artifactId>
-        <version>${lincheck.version}</version>
-      </dependency>
-      <dependency>
-        <!-- TLC, the model checker of TLA+. -->
-        <groupId>de.hhu.stups</groupId>
-        <artifactId>tlatools</artifactId>
-        <version>${tlatools.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>de.thetaphi</groupId>
-        <artifactId>forbiddenapis</artifactId>
-        <version>${forbiddenapis.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
 
   <build>
     <pluginManagement>
@@ -746,11 +610,12 @@
               <signaturesFiles>
                 <signaturesFile>${signatures.directory}/determinism.txt</signaturesFile>
               </signaturesFiles>
-              <!-- realtime uses clocks and threads, hosting substitutes for them, and data reads files before a run. -->
+              <!-- realtime uses clocks and threads, hosting substitutes for them, and data and library read files before a run. -->
               <excludes>
                 <exclude>dev/lockstep/realtime/**</exclude>
                 <exclude>dev/lockstep/hosting/**</exclude>
                 <exclude>dev/lockstep/data/**</exclude>
+                <exclude>dev/lockstep/library/**</exclude>
                 <!-- They walk object graphs: fields sorted by name, and identity only to skip what was visited. -->
                 <exclude>dev/lockstep/byzantine/Parts*</exclude>
                 <exclude>dev/lockstep/byzantine/SeenSignatures*</exclude>

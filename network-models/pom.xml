@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>dev.lockstep</groupId>
-    <artifactId>lockstep</artifactId>
+    <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../experiments/parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>network-models</artifactId>

@@ -15,5 +15,5 @@
   <packaging>pom</packaging>
   <name>Lockstep BOM</name>
   <!-- The versions are inherited from the dependencyManagement of the parent. -->
-  <description>Versions of the modules of Lockstep, and of the libraries that they are tested with, such as JUnit and jqwik.</description>
+  <description>Versions of the modules of Lockstep, and of the test libraries JUnit, jqwik and AssertJ.</description>
 </project>

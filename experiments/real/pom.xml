@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>dev.lockstep</groupId>
-    <artifactId>lockstep</artifactId>
+    <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>real</artifactId>
@@ -35,8 +35,23 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
+      <!-- Only netty-codec-base is needed, but Netty 4.1 has no such artifact, so its BOM would leave a mix of versions. -->
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
+      <artifactId>netty-codec</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-compression</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-marshalling</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-protobuf</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.esotericsoftware.kryo</groupId>

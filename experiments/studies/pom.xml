@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>dev.lockstep</groupId>
-    <artifactId>lockstep</artifactId>
+    <artifactId>lockstep-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>studies</artifactId>

@@ -5,6 +5,7 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.library.OutdatedLibraryException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.InvalidSweepException;
@@ -73,9 +74,13 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
                 : line;
     }
 
-    /** Reports an internal error or memory exhaustion, and returns the exit code. */
+    /** Reports an internal error, an outdated library or memory exhaustion, and returns the exit code. */
     public static int defect(Throwable failure, Terminal terminal) {
         terminal.out().flush();
+        if (Throwables.getRootCause(failure) instanceof OutdatedLibraryException outdated) {
+            terminal.err().println("lockstep: " + outdated.getMessage());
+            return ExitCode.BAD_INPUT;
+        }
         if (Throwables.getRootCause(failure) instanceof LinkageError linkageError
                 && !AddedProtocols.inUse().isEmpty()
                 && FailedCode.isLinkageFailure(linkageError)) {

@@ -31,6 +31,8 @@ import dev.lockstep.cli.study.MergeCommand;
 import dev.lockstep.cli.study.SaturateCommand;
 import dev.lockstep.cli.study.SweepCommand;
 import dev.lockstep.cli.study.TuneCommand;
+import dev.lockstep.library.Libraries;
+import dev.lockstep.library.OutdatedLibraryException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.store.LockstepVersion;
@@ -117,6 +119,11 @@ public final class Lockstep {
 
     /** Runs a command, as one run of {@code --watch} unless {@code watched} is null. */
     static int execute(String[] args, Terminal terminal, @Nullable WatchedRun watched) {
+        try {
+            Libraries.CORE.require();
+        } catch (OutdatedLibraryException e) {
+            return Failures.defect(e, terminal);
+        }
         CommandLine commandLine = commandLine(terminal, args.length == 0 ? "" : args[0], watched);
         if (args.length == 0) {
             commandLine.usage(terminal.out());

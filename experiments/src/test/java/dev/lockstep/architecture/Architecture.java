@@ -104,11 +104,12 @@ final class Architecture {
         arrow("kernel", "machine", "hosting", "protocol", "check", "trace", "host", "node", "random");
         arrow("hosting", "node", "random");
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
-        arrow("threads", "application", "machine", "hosting", "protocol", "check", "host", "node", "random");
+        arrow("library", "node");
+        arrow("threads", "library", "application", "machine", "hosting", "protocol", "check", "host", "node", "random");
         arrow("bft", "replication", "byzantine", "protocol", "check", "host", "node", "random");
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
-        arrow("data", "node", "random");
+        arrow("data", "library", "node", "random");
         arrow("network", "byzantine", "data", "protocol", "host", "node", "random");
         arrow("fault", "byzantine", "network", "data", "protocol", "host", "node", "random");
         // protocols never see network-models, nor what runs them

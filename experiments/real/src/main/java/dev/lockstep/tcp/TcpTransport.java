@@ -3,6 +3,7 @@ package dev.lockstep.tcp;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.host.DropReason;
+import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Message;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.realtime.Transport;
@@ -82,6 +83,7 @@ public final class TcpTransport implements Transport {
         this.nodes = nodes;
         this.receiver = receiver;
         windows = new ReceiveWindows(nodes);
+        Libraries.TCP.require();
         @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
         EventLoopGroup group =
                 new NioEventLoopGroup(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), task -> {

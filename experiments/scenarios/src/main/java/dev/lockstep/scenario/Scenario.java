@@ -13,6 +13,7 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.NodeFailures;
+import dev.lockstep.library.Libraries;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.ReportedMetrics;
@@ -327,6 +328,7 @@ public record Scenario(
      * @throws IllegalArgumentException if no protocol on the class path has this name
      */
     public static ScenarioBuilder builder(String protocol) {
+        Libraries.CORE.require();
         return new ScenarioBuilder(protocol);
     }
 

@@ -44,7 +44,7 @@ record BundledRepository(Path root, String version) {
             "lab",
             "experiments");
 
-    static final List<String> POMS = List.of("lockstep", "lockstep-bom");
+    static final List<String> POMS = List.of("lockstep", "lockstep-parent", "lockstep-bom");
 
     /**
      * Returns the expected location of the repository if the jar is {@code lib/lockstep.jar} in an unpacked zip, and

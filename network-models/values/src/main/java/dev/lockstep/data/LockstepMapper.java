@@ -19,6 +19,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.Writer;
@@ -34,15 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockstepMapper {
 
-    private static final LockstepMapper JSON =
-            new LockstepMapper(() -> configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
-    private static final LockstepMapper YAML = new LockstepMapper(() -> configure(YAMLMapper.builder(
-                    YAMLFactory.builder().stringQuotingChecker(new YamlQuotes()).build())
-            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-            .disable(YAMLGenerator.Feature.SPLIT_LINES)
-            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-            .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)));
-
     private static final Pattern JSON_START = Pattern.compile("\\s*(/|[\\[{][\\s\\[{]*\")");
 
     private final Supplier<ObjectMapper> factory;
@@ -57,20 +49,22 @@ public final class LockstepMapper {
 
     /** Returns the JSON mapper, which writes each value on a single line. */
     public static LockstepMapper json() {
-        return JSON;
+        Libraries.CORE.require();
+        return Instances.JSON;
     }
 
     /** Returns the YAML mapper. */
     public static LockstepMapper yaml() {
-        return YAML;
+        Libraries.CORE.require();
+        return Instances.YAML;
     }
 
     /** Drops the cached serializers and deserializers, which would keep the classes of a closed plug-in loaded. */
     @Internal
     public static void clearCaches() {
         // before Jackson 2.19, a mapper cannot drop its deserializers
-        JSON.mapper = JSON.factory.get();
-        YAML.mapper = YAML.factory.get();
+        Instances.JSON.mapper = Instances.JSON.factory.get();
+        Instances.YAML.mapper = Instances.YAML.factory.get();
         TypeFactory.defaultInstance().clearCache();
     }
 
@@ -171,20 +165,35 @@ public final class LockstepMapper {
         }
     }
 
-    private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> ObjectMapper configure(B builder) {
-        return builder.addModule(new ParameterNamesModule())
-                .addModule(new ValueModule())
-                // Produce the same digits on every JDK. Before JDK 19, some doubles are printed longer than necessary.
-                .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                // List items and map values are never null.
-                .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
-                .withCoercionConfig(
-                        LogicalType.Textual,
-                        coercion -> coercion.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                                .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                                .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-                .build();
+    /** Initialized after the check of Jackson's version. */
+    private static final class Instances {
+
+        static final LockstepMapper JSON = new LockstepMapper(
+                () -> configure(JsonMapper.builder().disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES)));
+        static final LockstepMapper YAML = new LockstepMapper(() -> configure(YAMLMapper.builder(YAMLFactory.builder()
+                        .stringQuotingChecker(new YamlQuotes())
+                        .build())
+                .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+                .disable(YAMLGenerator.Feature.SPLIT_LINES)
+                .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+                .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)));
+
+        private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> ObjectMapper configure(B builder) {
+            return builder.addModule(new ParameterNamesModule())
+                    .addModule(new ValueModule())
+                    // Produce the same digits on every JDK. Before JDK 19, some doubles are printed longer than
+                    // necessary.
+                    .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+                    .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                    .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+                    // List items and map values are never null.
+                    .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+                    .withCoercionConfig(
+                            LogicalType.Textual,
+                            coercion -> coercion.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+                    .build();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.threads;
 
 import com.google.common.primitives.Primitives;
+import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.threads.loader.GuestLoader;
@@ -66,6 +67,7 @@ public final class GuestProgram {
      *     Lockstep package
      */
     public static GuestProgram of(Class<? extends ThreadedGuest> main, Object... arguments) {
+        Libraries.THREADS.require();
         if (GuestLoader.isLockstep(main)) {
             throw new IllegalArgumentException(
                     "main=" + main.getName() + " must be outside dev.lockstep, whose classes are not rewritten");

@@ -57,9 +57,10 @@ public final class ClassFile {
     }
 
     /** Returns the bytes with some classes renamed. */
+    @SuppressWarnings("deprecation") // the other constructor needs ASM 9.9
     byte[] renamed(Map<String, String> names) {
         ClassWriter writer = new ClassWriter(0);
-        accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, names)));
+        accept(new ClassRemapper(writer, new SimpleRemapper(names)));
         return writer.toByteArray();
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.io.Resources;
+import dev.lockstep.library.Libraries;
 import dev.lockstep.threads.files.ClassPathFiles;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
@@ -34,6 +35,7 @@ public final class GuestClasses {
 
     /** Creates an instance that reads class files from the given loader's resources. */
     public GuestClasses(ClassLoader source, LoadSettings settings) {
+        Libraries.THREADS.require();
         this.source = source;
         path = new ClassPath(source, settings);
         files = settings.hasCompleteJdk() ? ClassPathEntries.mount(source) : null;

@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.Remapper;
 
@@ -157,8 +156,9 @@ public final class Substitutions {
      *
      * @param inHashTable whether the class is part of a copied hash table, and so must refer to the other copied parts
      */
+    @SuppressWarnings("deprecation") // the other constructor needs ASM 9.9
     Remapper remapper(boolean inHashTable) {
-        return new Remapper(Opcodes.ASM9) {
+        return new Remapper() {
             @Override
             public String map(String name) {
                 return inHashTable && ClassNames.isPartOfHashTable(name)
@@ -197,8 +197,9 @@ public final class Substitutions {
     }
 
     /** Returns a remapper that restores the JDK's names. */
+    @SuppressWarnings("deprecation") // the other constructor needs ASM 9.9
     public Remapper inverse() {
-        return new Remapper(Opcodes.ASM9) {
+        return new Remapper() {
             @Override
             public String map(String name) {
                 return originals.getOrDefault(name, ClassNames.originalOf(name));

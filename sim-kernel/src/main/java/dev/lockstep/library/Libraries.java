@@ -1,0 +1,70 @@
+package dev.lockstep.library;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The libraries that a part of Lockstep needs. Its entry points check them, so that no run ends in a linkage error. */
+public final class Libraries {
+
+    /** For every scenario and command. */
+    public static final Libraries CORE = new Libraries(
+            jackson("core:jackson-databind", "databind.ObjectMapper"),
+            jackson("core:jackson-core", "core.JsonFactory"),
+            jackson("core:jackson-annotations", "annotation.JsonProperty"),
+            jackson("dataformat:jackson-dataformat-yaml", "dataformat.yaml.YAMLFactory"),
+            jackson("dataformat:jackson-dataformat-csv", "dataformat.csv.CsvFactory"),
+            new Library("SnakeYAML", "org.yaml:snakeyaml", "org.yaml.snakeyaml.Yaml", "1.33"),
+            guava());
+
+    /** For the thread runtime. */
+    public static final Libraries THREADS = new Libraries(
+            new Library("ASM", "org.ow2.asm:asm", "org.objectweb.asm.ClassReader", "9.6"),
+            new Library("ASM", "org.ow2.asm:asm-commons", "org.objectweb.asm.commons.Remapper", "9.6"),
+            guava());
+
+    /** For TCP between real threads. */
+    public static final Libraries TCP =
+            new Libraries(new Library("Netty", "io.netty:netty-transport", "io.netty.channel.Channel", "4.1.50"));
+
+    private final List<Library> libraries;
+    private volatile @Nullable String problems;
+
+    private Libraries(Library... libraries) {
+        this.libraries = List.of(libraries);
+    }
+
+    private static Library jackson(String artifact, String member) {
+        return new Library("Jackson", "com.fasterxml.jackson." + artifact, "com.fasterxml.jackson." + member, "2.17");
+    }
+
+    private static Library guava() {
+        return new Library("Guava", "com.google.guava:guava", "com.google.common.base.Splitter", "21.0");
+    }
+
+    /**
+     * Checks the versions on Lockstep's class path. Only the first call reads them.
+     *
+     * @throws OutdatedLibraryException if any is too old
+     */
+    public void require() {
+        String found = problems;
+        if (found == null) {
+            found = problems(Libraries.class.getClassLoader());
+            problems = found;
+        }
+        if (!found.isEmpty()) {
+            throw new OutdatedLibraryException(found + "; raise the version in your build, or in the BOM that sets it");
+        }
+    }
+
+    /** Names the first outdated jar of each project. */
+    private String problems(ClassLoader loader) {
+        Map<String, String> byName = new LinkedHashMap<>();
+        for (Library library : libraries) {
+            library.problem(loader).ifPresent(problem -> byName.putIfAbsent(library.name(), problem));
+        }
+        return String.join("; ", byName.values());
+    }
+}
