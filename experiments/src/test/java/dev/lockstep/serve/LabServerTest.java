@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -181,6 +185,52 @@ class LabServerTest {
                     .body();
             assertThat(answer).contains("must be a file inside").doesNotContain("secret,1");
         }
+    }
+
+    @Test
+    void noFieldReachesAnotherDirectoryOrMaven(@TempDir Path elsewhere) throws Exception {
+        start(null);
+        String wholeServer = "protocol=server;nodes=1;clients=0;options=";
+        for (String fields : List.of(
+                wholeServer + "{jars: ['@'], mainClass: A}",
+                wholeServer + "{jars: ['@/*'], mainClass: A}",
+                wholeServer + "{jars: ['${v}'], variables: {v: '@'}, mainClass: A}",
+                wholeServer + "{kinds: {a: {jars: ['@'], mainClass: A}}}",
+                wholeServer + "{kinds: {a: {include: '@/a.yaml'}}}",
+                wholeServer + "{kinds: {a: {include: zookeeper, nodes: 1}}}",
+                wholeServer + "{mainClass: A};overrides=[{nodes: [0], from: 1s, options: {jars: ['@']}}]",
+                "preset=etcd;settings=@/a.env",
+                "preset=etcd;overrides=[{nodes: [0], settings: '@/a.env'}]",
+                "network.topology={regions: {csv: '@/a.csv'}}",
+                "costs=@/a.yaml",
+                "disk=@/a.yaml")) {
+            HttpResponse<String> answer = startWith(fields, elsewhere);
+            assertThat(answer.statusCode()).as(fields).isEqualTo(422);
+            assertThat(answer.body()).as(fields).containsPattern("must be a file (inside|here)");
+        }
+    }
+
+    @Test
+    void aJobIsConfinedEvenIfValidationDidNotSeeItsFiles(@TempDir Path elsewhere) {
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: server, options: {kinds: {a: {jars: ['" + elsewhere + "'], mainClass: A}}}}");
+        try (Jobs jobs = new Jobs(null, 1, List.of(), new Alerts(null, complaints::add), complaints::add)) {
+            Job job = jobs.start(
+                    new ScenarioForm.RunRequest("server", Map.of(), null, null),
+                    scenario,
+                    new ScenarioForm.Checked(scenario, 1, Thresholds.none(), List.of()));
+            while (!job.isOver()) {
+                Thread.onSpinWait();
+            }
+            assertThat(job.view(0).messages().toString()).contains("must be a file inside");
+        }
+    }
+
+    /** Starts a run with assignments in which {@code @} stands for a directory. */
+    private HttpResponse<String> startWith(String assignments, Path directory) throws Exception {
+        Map<String, String> fields =
+                Splitter.on(';').withKeyValueSeparator('=').split(assignments.replace("@", directory.toString()));
+        return post("/api/start", LockstepMapper.json().write(Map.of("scenario", "raft", "fields", fields)));
     }
 
     @Test

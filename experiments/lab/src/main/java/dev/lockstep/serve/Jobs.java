@@ -1,9 +1,11 @@
 package dev.lockstep.serve;
 
+import dev.lockstep.data.FileConfinement;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.scenario.Scenario;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the jobs started from the web UI on a fixed pool of workers, and queues the rest. */
 final class Jobs implements AutoCloseable {
+
+    /** A posted scenario is confined to the working directory, both when it is validated and when it runs. */
+    static final Path DIRECTORY = Path.of("");
 
     private static final int MAX_UNFINISHED = 20;
     /** Older finished jobs are evicted; they remain in the run database. */
@@ -63,7 +68,7 @@ final class Jobs implements AutoCloseable {
                 .limit(Math.max(0, jobs.size() - MAX_RETAINED))
                 .toList()
                 .forEach(old -> jobs.remove(old.id()));
-        workers.execute(() -> execute(job, request, checked.seed()));
+        workers.execute(() -> FileConfinement.run(DIRECTORY, () -> execute(job, request, checked.seed())));
         return job;
     }
 

@@ -7,10 +7,10 @@ import com.google.common.io.Resources;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.data.FileConfinement;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.data.TextFiles;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.scenario.ScenarioSchema;
@@ -23,7 +23,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,7 +221,7 @@ public final class LabServer implements AutoCloseable {
             return Response.json(job.view(Integer.MAX_VALUE));
         }
         ScenarioForm.RunRequest request = LockstepMapper.json().read(body, ScenarioForm.RunRequest.class);
-        ScenarioForm.Checked checked = TextFiles.onlyBelow(Path.of(""), () -> ScenarioForm.check(request));
+        ScenarioForm.Checked checked = FileConfinement.call(Jobs.DIRECTORY, () -> ScenarioForm.check(request));
         if (path.equals("/api/check")) {
             return Response.json(Map.of("mistakes", checked.mistakes()));
         }

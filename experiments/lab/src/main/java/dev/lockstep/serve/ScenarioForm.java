@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.CommandForm;
@@ -197,7 +198,18 @@ final class ScenarioForm {
     /** Binds the changed scenario, and adds the files that this reads to {@code files}. */
     private static Scenario bind(ScenarioTree base, Map<String, String> fields, List<String> files) {
         List<String> assignments = new RunRequest("", fields, null, null).assignments();
-        return TextFiles.observing(files::add, () -> base.with(assignments).bind());
+        return TextFiles.observing(
+                files::add, () -> requireClassPath(base.with(assignments).bind()));
+    }
+
+    /** Binding reads no jars. Resolving them here shows a refused one in the form, instead of as a failed run. */
+    private static Scenario requireClassPath(Scenario scenario) {
+        try {
+            var unused = ReplicaSettings.classPath(scenario);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+        }
+        return scenario;
     }
 
     /**

@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.ClassFiles;
+import dev.lockstep.data.FileConfinement;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.UserClasses;
 import dev.lockstep.node.Internal;
@@ -130,6 +131,8 @@ public final class InvariantClasses {
             return UserClasses.load(name, Invariant.class, context, List.of());
         }
         List<Path> locations = new ArrayList<>(ReplicaSettings.classPath(scenario));
+        locations.forEach(main -> ClassFiles.testClassesNextTo(main)
+                .ifPresent(tests -> FileConfinement.requireClassesInside("type", tests)));
         for (ClassLoader loader = context; loader != null; loader = loader.getParent()) {
             if (loader instanceof URLClassLoader added) {
                 Arrays.stream(added.getURLs()).forEach(url -> locations.add(Path.of(URI.create(url.toString()))));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.zip.ZipException;
 
 /** Lists the files from which classes can be loaded. Files that cannot be read, or vanish meanwhile, are skipped. */
 @Internal
@@ -92,16 +93,25 @@ public final class ClassFiles {
     public static List<Path> withManifestClassPath(List<Path> locations) {
         List<Path> all = new ArrayList<>(locations);
         for (int i = 0; i < all.size(); i++) {
-            for (Path added : manifestClassPath(all.get(i))) {
-                if (!all.contains(added)) {
-                    all.add(added);
+            try {
+                for (Path added : manifestClassPath(all.get(i))) {
+                    if (!all.contains(added)) {
+                        all.add(added);
+                    }
                 }
+            } catch (IOException e) {
+                // an unreadable manifest adds nothing
             }
         }
         return all;
     }
 
-    private static List<Path> manifestClassPath(Path location) {
+    /**
+     * Returns the {@code Class-Path} of a jar, and nothing for other files.
+     *
+     * @throws IOException if the manifest cannot be read, or an entry is not the URL of a file
+     */
+    static List<Path> manifestClassPath(Path location) throws IOException {
         if (!Files.isRegularFile(location)) {
             return List.of();
         }
@@ -116,8 +126,10 @@ public final class ClassFiles {
                             .filter(entry -> !entry.isEmpty())
                             .map(entry -> Path.of(base.resolve(entry)))
                             .toList();
-        } catch (IOException | IllegalArgumentException | FileSystemNotFoundException e) {
+        } catch (ZipException notAJar) {
             return List.of();
+        } catch (IllegalArgumentException | FileSystemNotFoundException e) {
+            throw new IOException(e);
         }
     }
 }

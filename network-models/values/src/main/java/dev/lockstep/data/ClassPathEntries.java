@@ -65,7 +65,7 @@ public final class ClassPathEntries {
             if (!isCoordinates(entry)) {
                 files.addAll(files(field, location(field, entry, Path.of(""))));
             } else if (entry.equals(coordinates.get(0))) {
-                if (TextFiles.isConfined()) {
+                if (FileConfinement.isActive()) {
                     throw new InvalidInputException(
                             field + "=" + entry + " must be a file here, not Maven coordinates");
                 }
@@ -176,7 +176,8 @@ public final class ClassPathEntries {
     }
 
     private static List<Path> files(String field, Location location) {
-        TextFiles.requireAllowed(field, location.isGlob() ? location.directory().toString() : location.toString());
+        FileConfinement.requireInside(
+                field, location.isGlob() ? location.directory().toString() : location.toString());
         List<Path> files = matches(field, location);
         if (files.isEmpty()) {
             throw new InvalidInputException(field + "=" + location
@@ -185,7 +186,7 @@ public final class ClassPathEntries {
                             : " must be a jar or a directory, but there is no such file"));
         }
         for (Path file : files) {
-            TextFiles.requireAllowed(field, file.toString());
+            FileConfinement.requireClassesInside(field, file);
             if (!Files.isDirectory(file)) {
                 requireJar(field, file);
             }

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextFiles {
 
-    /** The directory to which this thread's reads are confined, or null if they are unrestricted. */
-    private static final ThreadLocal<@Nullable Path> ALLOWED_DIRECTORY = new ThreadLocal<>();
-
     private static final ThreadLocal<@Nullable Consumer<String>> ON_READ = new ThreadLocal<>();
 
     private static final ThreadLocal<@Nullable Consumer<Path>> ON_LOOKUP = new ThreadLocal<>();
@@ -65,23 +62,6 @@ public final class TextFiles {
     }
 
     /**
-     * Runs {@code reading} with file access confined to one directory, for scenarios from an untrusted source such as a
-     * web page.
-     *
-     * @param directory the directory that files must be in, at any depth
-     * @param reading the action to run on this thread; reading any other file throws {@link InvalidInputException}
-     */
-    @Internal
-    public static <T> T onlyBelow(Path directory, Supplier<T> reading) {
-        ALLOWED_DIRECTORY.set(directory);
-        try {
-            return reading.get();
-        } finally {
-            ALLOWED_DIRECTORY.remove();
-        }
-    }
-
-    /**
      * Reads a text file.
      *
      * @param field the field that names the file, for error messages
@@ -114,27 +94,9 @@ public final class TextFiles {
         return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
     }
 
-    /** Returns whether this thread runs under {@link #onlyBelow}. */
-    static boolean isConfined() {
-        return ALLOWED_DIRECTORY.get() != null;
-    }
-
-    /** Rejects a path outside the directory of {@link #onlyBelow}. */
-    static void requireAllowed(String field, String path) {
-        Path directory = ALLOWED_DIRECTORY.get();
-        try {
-            if (directory != null && !real(Path.of(path)).startsWith(real(directory))) {
-                throw new InvalidInputException(
-                        field + "=" + path + " must be a file inside " + directory.toAbsolutePath());
-            }
-        } catch (IOException e) {
-            throw new InvalidInputException(field + "=" + path + " must be a readable file", e);
-        }
-    }
-
     private static TextEncoding decode(String field, String path) {
         try {
-            requireAllowed(field, path);
+            FileConfinement.requireInside(field, path);
             track(Path.of(path));
             Consumer<String> listener = ON_READ.get();
             if (listener != null && Files.isRegularFile(Path.of(path))) {
@@ -159,11 +121,6 @@ public final class TextFiles {
         } catch (InvalidPathException e) {
             return "";
         }
-    }
-
-    /** Returns the absolute path of a file, with symbolic links resolved. */
-    private static Path real(Path file) throws IOException {
-        return Files.exists(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
     }
 
     /** Returns the working directory. */

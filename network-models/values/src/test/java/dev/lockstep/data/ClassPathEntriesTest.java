@@ -8,9 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,11 +104,60 @@ class ClassPathEntriesTest {
         Path outside = writeJar(directory.resolve("a.jar"));
         Path allowed = directory.resolve("inside");
 
-        assertThat(TextFiles.onlyBelow(allowed, () -> resolve(inside.toString())))
+        assertThat(FileConfinement.call(allowed, () -> resolve(inside.toString())))
                 .containsExactly(inside);
         for (String entry : List.of(outside.toString(), directory + "/*.jar", "org.example:server:1")) {
-            assertThatThrownBy(() -> TextFiles.onlyBelow(allowed, () -> resolve(entry)))
+            assertThatThrownBy(() -> FileConfinement.call(allowed, () -> resolve(entry)))
                     .hasMessageContaining("must be a file");
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void noLinkLeadsOutOfTheDirectory() throws IOException {
+        Path allowed = Files.createDirectories(directory.resolve("inside"));
+        Path outside = writeJar(directory.resolve("outside/a.jar"));
+        Path classes = Files.createDirectory(allowed.resolve("classes"));
+        Files.createSymbolicLink(classes.resolve("loop"), classes);
+        assertThat(FileConfinement.call(allowed, () -> resolve(classes.toString())))
+                .containsExactly(classes);
+
+        Files.createSymbolicLink(allowed.resolve("a.jar"), outside);
+        Files.createSymbolicLink(classes.resolve("org"), directory.resolve("outside"));
+
+        for (String entry : List.of("a.jar", "*.jar", "classes", "classes/org/*", "classes/org/missing.jar")) {
+            assertThatThrownBy(() -> FileConfinement.call(allowed, () -> resolve(allowed + "/" + entry)))
+                    .hasMessageContaining("must be a file inside");
+        }
+    }
+
+    @Test
+    void noManifestLeadsOutOfTheDirectory() throws IOException {
+        Path allowed = Files.createDirectories(directory.resolve("inside"));
+        writeJar(directory.resolve("outside.jar"));
+        Path jar = allowed.resolve("a.jar");
+        for (String classPath : List.of("a.jar ../outside.jar", "{malformed} ../outside.jar")) {
+            Manifest manifest = new Manifest();
+            manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+            manifest.getMainAttributes().putValue("Class-Path", classPath);
+            new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+
+            assertThat(resolve(jar.toString())).containsExactly(jar);
+            assertThatThrownBy(() -> FileConfinement.call(allowed, () -> resolve(jar.toString())))
+                    .isInstanceOf(InvalidInputException.class);
+        }
+    }
+
+    @Test
+    void aThreadIsConfinedWhileTheActionThatStartedItRuns() {
+        ExecutorService pool = Executors.newSingleThreadExecutor();
+        try {
+            Supplier<Boolean> isConfined = () -> CompletableFuture.supplyAsync(FileConfinement::isActive, pool)
+                    .join();
+            assertThat(FileConfinement.call(directory, isConfined)).isTrue();
+            assertThat(isConfined.get()).isFalse();
+        } finally {
+            pool.shutdown();
         }
     }
 
