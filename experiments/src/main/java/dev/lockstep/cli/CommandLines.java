@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.CommandForm;
+import dev.lockstep.sweep.Redaction;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +49,10 @@ public final class CommandLines {
         return CommandForm.forTests(List.of(REPLAY, CommandForm.operand(capsule.toString())));
     }
 
-    /** Returns the command with exactly these arguments, without adding {@code --with}. */
+    /** Returns the command with these arguments, without adding {@code --with} and without the values of ignored settings. */
     @Internal
     public static String of(List<String> words) {
-        return CommandForm.current().command(words);
+        return CommandForm.current().command(Redaction.ofArguments(words));
     }
 
     /** Returns the command that reproduces a single run. */

@@ -16,6 +16,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.sweep.Redaction;
 import dev.lockstep.threshold.Breach;
 import dev.lockstep.threshold.ThresholdAlert;
 import dev.lockstep.threshold.Thresholds;
@@ -114,7 +115,7 @@ final class Job implements ProgressListener {
         this.id = id;
         this.scenario = scenario;
         this.seed = seed;
-        this.parameters = Map.copyOf(parameters);
+        this.parameters = Redaction.ofParameters(parameters);
         this.thresholds = thresholds;
     }
 

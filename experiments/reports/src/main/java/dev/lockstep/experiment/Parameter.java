@@ -5,6 +5,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.ComputedAxis;
+import dev.lockstep.sweep.Redaction;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
@@ -22,12 +23,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param axis its name and values
  * @param computed the functions that apply the values; null if the name is the path of a field
- * @param shortTexts the axis values that are abbreviations, by the full {@link #text} of their values
+ * @param shortTexts the labels of cells, which may be abbreviated or redacted, by the full {@link #text} of their values
  */
 record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String> shortTexts) {
 
     static Parameter ofField(String path, List<?> values) {
-        return new Parameter(axis(path, values.stream().map(Parameter::text).toList()), null, Map.of());
+        Axis axis = axis(path, values.stream().map(Parameter::text).toList());
+        return new Parameter(axis, null, Redaction.labels(axis));
     }
 
     static <T> Parameter ofFunction(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Explains why a preset ignores a setting, and keeps its value out of stored files. */
 final class IgnoredSettings {
 
-    private static final String REDACTED = "(not stored)";
+    static final String REDACTED = "(not stored)";
 
     private IgnoredSettings() {}
 

@@ -141,7 +141,7 @@ public final class Presets {
         return copy;
     }
 
-    private static JsonNode redactedSettings(JsonNode settings, String presetName) {
+    static JsonNode redactedSettings(JsonNode settings, String presetName) {
         try {
             return named(TextNode.valueOf(presetName)).redacted(settings);
         } catch (IllegalArgumentException e) {

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.RunFile;
+import dev.lockstep.sweep.Redaction;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class RunArtifacts {
             int equals = assignment.indexOf('=');
             parameters.put(assignment.substring(0, equals), assignment.substring(equals + 1));
         }
-        return parameters;
+        return Redaction.ofParameters(parameters);
     }
 
     @Nullable

@@ -1,12 +1,15 @@
 package dev.lockstep.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Redaction;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import java.nio.file.Path;
@@ -36,17 +39,30 @@ record StoredSide(Path folder, StoredSweep sweep) {
         return sweep.axes().stream()
                 .filter(axis -> axis.path().equals(path))
                 .findFirst()
+                .map(axis -> new Axis(path, List.copyOf(labels(axis).values())))
                 .orElse(null);
+    }
+
+    /** Earlier releases stored the values of ignored settings. Their runs pair with those that have the current labels. */
+    private Map<String, String> labels(Axis axis) {
+        boolean hasPreset = sweep.scenario().has(Presets.PRESET)
+                || sweep.axes().stream().anyMatch(other -> other.path().equals(Presets.PRESET));
+        // Experiment stores an expanded preset, and its settings as JSON
+        return hasPreset || axis.path().contains(".") || axis.values().get(0).startsWith("{")
+                ? Redaction.labels(axis)
+                : Maps.toMap(axis.values(), value -> value);
     }
 
     /** Returns the runs, keyed by seed and by the values of the given parameters. */
     Map<Key, StoredRun> runs(List<Axis> pairing) {
         Map<Key, StoredRun> runs = new LinkedHashMap<>();
+        Map<String, Map<String, String>> labels = new LinkedHashMap<>();
+        sweep.axes().forEach(axis -> labels.put(axis.path(), labels(axis)));
         for (StoredRun run : sweep.readRuns(folder)) {
             Map<String, String> parameters = new LinkedHashMap<>();
             run.parameters().forEach((path, value) -> {
                 if (pairing.stream().anyMatch(axis -> axis.path().equals(path))) {
-                    parameters.put(path, value);
+                    parameters.put(path, labels.getOrDefault(path, Map.of()).getOrDefault(value, value));
                 }
             });
             runs.put(new Key(parameters, run.seed()), run);

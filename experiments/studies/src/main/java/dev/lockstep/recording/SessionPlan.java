@@ -1,5 +1,6 @@
 package dev.lockstep.recording;
 
+import dev.lockstep.sweep.Redaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The description of a command that is about to run.
  *
  * @param kind the command, such as {@code sweep} or {@code baseline save}
- * @param command the command-line arguments
+ * @param command the command-line arguments, without the values of the settings that a preset ignores
  * @param subject the name of the scenario or suite
  * @param runs the number of planned runs, or null if unknown
  */
@@ -18,6 +19,6 @@ public record SessionPlan(
         @Nullable Integer runs) {
 
     public SessionPlan {
-        command = List.copyOf(command);
+        command = Redaction.ofArguments(command);
     }
 }

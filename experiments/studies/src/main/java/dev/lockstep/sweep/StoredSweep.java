@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
+import dev.lockstep.preset.AssignedSettings;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.DefaultWorkload;
@@ -99,18 +100,30 @@ public record StoredSweep(
     static StoredSweep of(SweepPlan plan) {
         JsonNode base = plan.base().toSelfContainedJson();
         JsonNode redacted = Presets.redacted(base, presetName(base, plan.axes()));
-        if (!plan.shard().equals(Shard.WHOLE) && !redacted.equals(base)) {
-            plan.cells().forEach(cell -> requireSameFields(cell, base, redacted));
+        if (!plan.shard().equals(Shard.WHOLE)) {
+            plan.cells().forEach(cell -> requireSameFields(cell, plan.base(), base, redacted));
         }
         return of(plan, redacted);
     }
 
     /** A merge rebuilds the cells from the stored base, which lacks the parts of its settings that cannot be read alone. */
-    private static void requireSameFields(Cell cell, JsonNode base, JsonNode redacted) {
-        if (!fieldsOf(cell, base).equals(fieldsOf(cell, redacted))) {
+    private static void requireSameFields(Cell cell, ScenarioTree tree, JsonNode base, JsonNode redacted) {
+        if ((!redacted.equals(base) && !fieldsOf(cell, base).equals(fieldsOf(cell, redacted)))
+                || !followsFromLabels(cell, tree)) {
             throw new InvalidInputException(
                     "with --shard, settings must be valid on their own and varied by name, as in"
                             + " settings.heartbeat-interval; otherwise merge cannot rebuild " + cell.text());
+        }
+    }
+
+    private static boolean followsFromLabels(Cell cell, ScenarioTree base) {
+        try {
+            return !AssignedSettings.isRedacted(cell.text())
+                    || Cell.of(0, Map.of(), base.with(cell.assignments()).bind())
+                            .scenarioHash()
+                            .equals(cell.scenarioHash());
+        } catch (InvalidInputException e) {
+            return false;
         }
     }
 
@@ -202,6 +215,10 @@ public record StoredSweep(
         }
         fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
         // earlier releases stored the values of ignored settings
+        fields.set("axes", LockstepMapper.json().toTree(Redaction.ofAxes(axes)));
+        if (choice != null) {
+            fields.set("choice", LockstepMapper.json().toTree(Redaction.ofChoice(choice)));
+        }
         JsonNode base = Presets.redacted(fields.path("scenario"), presetName(scenario, axes));
         return fields.set("scenario", ScenarioIdentity.of(base, lockstepVersion, other.lockstepVersion));
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * parallel.
  *
  * @param base the base scenario
- * @param axes the parameters
+ * @param axes the parameters, without the values of the settings that a preset ignores
  * @param seeds the seeds of each cell
  * @param cells the cells in grid order
  * @param alone the number of trailing cells that run once and exclusively
@@ -46,6 +46,12 @@ public record SweepPlan(
 
     @Internal
     public SweepPlan {
+        // without a preset, an axis named settings is one that Java code applies
+        if (cells.stream().anyMatch(cell -> cell.scenario().unset().source() != null)) {
+            cells = Redaction.ofCells(cells, axes);
+            axes = Redaction.ofAxes(axes);
+            choice = Redaction.ofChoice(choice);
+        }
         axes = List.copyOf(axes);
         cells = List.copyOf(cells);
     }

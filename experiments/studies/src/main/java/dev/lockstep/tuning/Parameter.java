@@ -5,9 +5,11 @@ import dev.lockstep.control.search.Domain;
 import dev.lockstep.control.search.ValueKind;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.preset.AssignedSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Redaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,15 @@ public record Parameter(String path, String start, String values) {
         JsonNode start = find(text, new Parameter(path, "", values), tree);
         Parameter parameter = new Parameter(path, start.isValueNode() ? start.asText() : start.toString(), values);
         parameter.requireUsable(text, start, tree);
-        return parameter.normalized();
+        return parameter.normalized().redacted();
+    }
+
+    /** Removes the values of ignored settings, because reports repeat the parameter. */
+    private Parameter redacted() {
+        return new Parameter(
+                path,
+                AssignedSettings.redacted(path, start),
+                Redaction.ofText(text()).substring(path.length() + 1));
     }
 
     /** Returns the parameter as {@code path=values}. */
