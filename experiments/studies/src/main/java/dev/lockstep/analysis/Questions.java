@@ -2,6 +2,7 @@ package dev.lockstep.analysis;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Redaction;
 import dev.lockstep.sweep.SweepPlan;
 import java.util.List;
 import java.util.Locale;
@@ -57,9 +58,11 @@ public record Questions(
         if (control.isEmpty()) {
             return Optional.empty();
         }
+        List<String> labels = Redaction.ofArguments(control);
         String option = "--control " + String.join(" --control ", control);
         List<Cell> found = plan.cells().stream()
-                .filter(cell -> cell.assignments().containsAll(control))
+                .filter(cell -> cell.assignments().containsAll(control)
+                        || cell.assignments().containsAll(labels))
                 .toList();
         if (found.size() == 1 && plan.cells().size() > 1) {
             return Optional.of(found.get(0));
