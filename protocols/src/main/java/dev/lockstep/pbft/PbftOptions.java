@@ -2,6 +2,7 @@ package dev.lockstep.pbft;
 
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
+import static dev.lockstep.protocol.OptionChecks.requireSchedulable;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
@@ -68,6 +69,8 @@ public record PbftOptions(
         requireAtLeast("f", f, 0);
         requirePositive("viewChangeTimeout", viewChangeTimeout);
         requirePositive("statusInterval", statusInterval);
+        // the first timer is staggered by up to one more interval
+        requireSchedulable("statusInterval", statusInterval, 2);
         if (viewChangeTimeout.compareTo(Duration.ofDays(1)) > 0) {
             throw new IllegalArgumentException(
                     "viewChangeTimeout=" + viewChangeTimeout + " must be at most a day, as it doubles");

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.protocol.OptionChecks.requireSchedulable;
+
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
 import dev.lockstep.protocol.AtEdges.Guarantees;
@@ -113,6 +115,8 @@ public record RaftOptions(
         requireAbove("retryTimeout", retryTimeout, Duration.ZERO, "zero");
         requireAbove("searchInterval", searchInterval, Duration.ZERO, "zero");
         requireAtLeast("giveUpAfter", giveUpAfter, Duration.ZERO, "zero");
+        requireSchedulable("searchInterval", searchInterval, 1);
+        requireSchedulable("giveUpAfter", giveUpAfter, 1);
         sessions.validate(retryTimeout);
         requests.validate(retryTimeout);
         quiescence.validate(reads);

@@ -18,6 +18,9 @@ public record NodeKinds(List<Kind> all) {
     /** The value for replicas that are all alike. */
     public static final NodeKinds NONE = new NodeKinds(List.of());
 
+    /** The maximum number of replicas in a scenario. */
+    public static final int MAX_NODES = 1_000_000;
+
     /** The replicas with the ids from {@code first} to {@code first + nodes - 1}. */
     public record Kind(String name, int first, int nodes) {
         public boolean contains(int node) {

@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 
 /**
@@ -21,6 +22,15 @@ public final class OptionChecks {
     public static void requirePositive(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
             throw new IllegalArgumentException(name + "=" + value + " must be above zero");
+        }
+    }
+
+    /** Checks that a timer for this multiple of a duration, set within an hour of the start, fits into virtual time. */
+    @Internal
+    public static void requireSchedulable(String name, Duration value, long multiple) {
+        Duration max = Duration.ofNanos(Long.MAX_VALUE).minusHours(1).dividedBy(Math.max(1, multiple));
+        if (value.compareTo(max) > 0) {
+            throw new IllegalArgumentException(name + "=" + value + " must be at most " + max);
         }
     }
 

@@ -26,6 +26,8 @@ final class MemberlistPreset implements Preset {
     /** The same after LZW compression, in a list of thousands. */
     private static final int COMPRESSED_MEMBER_BYTES = 17;
 
+    private static final int MAX_MULTIPLIER = 1_000_000;
+
     private final boolean isWan;
 
     private MemberlistPreset(boolean isWan) {
@@ -165,17 +167,22 @@ final class MemberlistPreset implements Preset {
     }
 
     private void putSuspicion(Settings settings, ObjectNode options) {
-        int multiplier = settings.integer("SuspicionMult", isWan ? 6 : 4, 1);
+        int multiplier = multiplier(settings, "SuspicionMult", isWan ? 6 : 4);
         // memberlist derives both limits from other settings
         int confirmations = multiplier - 2;
         int maxHealth = settings.integer("AwarenessMaxMultiplier", 8, 1) - 1;
+        String period = options.path("period").asText();
+        if (DurationText.parseNanos(period) > Long.MAX_VALUE / (maxHealth + 1)) {
+            throw new IllegalArgumentException("settings.ProbeInterval=" + period + " times AwarenessMaxMultiplier="
+                    + (maxHealth + 1) + " must be at most 292 years");
+        }
         options.put("suspicionMultiplier", multiplier)
                 .putObject("lifeguard")
                 .put("localHealth", maxHealth > 0)
                 .put("maxHealth", Math.max(1, maxHealth))
                 .put("dynamicSuspicion", confirmations > 0)
                 .put("confirmations", Math.max(1, confirmations))
-                .put("maxFactor", settings.integer("SuspicionMaxTimeoutMult", 6, 1));
+                .put("maxFactor", multiplier(settings, "SuspicionMaxTimeoutMult", 6));
     }
 
     private void putDissemination(Settings settings, ObjectNode options, ObjectNode extensions) {
@@ -189,9 +196,17 @@ final class MemberlistPreset implements Preset {
         Duration tcpTimeout = positive(settings, "TCPTimeout", Duration.ofSeconds(isWan ? 30 : 10));
         extensions
                 .put("memberBytes", settings.flag("EnableCompression", true) ? COMPRESSED_MEMBER_BYTES : MEMBER_BYTES)
-                .put("retransmitMultiplier", settings.integer("RetransmitMult", 4, 1))
+                .put("retransmitMultiplier", multiplier(settings, "RetransmitMult", 4))
                 .put("pushPullInterval", text(settings, "PushPullInterval", Duration.ofSeconds(isWan ? 60 : 30)))
                 .put("pushPullTimeout", DurationText.format(tcpTimeout));
+    }
+
+    private static int multiplier(Settings settings, String name, int defaultValue) {
+        int value = settings.integer(name, defaultValue, 1);
+        if (value > MAX_MULTIPLIER) {
+            throw new IllegalArgumentException("settings." + name + "=" + value + " must be at most " + MAX_MULTIPLIER);
+        }
+        return value;
     }
 
     private static String text(Settings settings, String name, Duration defaultValue) {

@@ -8,6 +8,7 @@ import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.engine.RealTimeRun;
+import dev.lockstep.scenario.syntax.TimeOverflow;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,7 +56,7 @@ public final class RealRun {
     /** Sets up a run with other instruments than the default of one resource sample per second. */
     @Internal
     public RealRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) {
-        engine = new RealTimeRun(scenario, seed, machinery, warmUp, instruments);
+        engine = TimeOverflow.guard(scenario, () -> new RealTimeRun(scenario, seed, machinery, warmUp, instruments));
     }
 
     private RealRun(RealTimeRun engine) {

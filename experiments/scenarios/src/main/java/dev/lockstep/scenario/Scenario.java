@@ -125,7 +125,7 @@ public record Scenario(
         @Nullable FaultAssumptions faultModel,
         @Internal UnsetFields unset) {
 
-    private static final int MAX_NODES = 1_000_000;
+    private static final int MAX_NODES = NodeKinds.MAX_NODES;
     private static final int MAX_LOGICAL_PROCESSES = 256;
 
     /**

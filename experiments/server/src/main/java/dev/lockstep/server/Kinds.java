@@ -6,6 +6,7 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.NodeKinds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class Kinds {
     private static final List<String> RESERVED =
             List.of("all", "any", "clients", "each", "follower", "leader", "node", "peer", "previous", "self");
 
+    /** Each node holds the names of all others, which at this size take over 100 GB. */
+    private static final int MAX_NODES = 50_000;
+
     private final ServerOptions options;
     private final Map<String, KindOptions> byName;
     private final NodeKinds ids;
@@ -36,7 +40,7 @@ final class Kinds {
         this.ids = NodeKinds.of(sizes);
     }
 
-    /** Rejects invalid names. */
+    /** Rejects invalid names and sizes. */
     static void validate(@Nullable Map<String, KindOptions> kinds, @Nullable String service) {
         List<String> names = kinds == null ? List.of() : List.copyOf(kinds.keySet());
         for (String name : names) {
@@ -49,6 +53,20 @@ final class Kinds {
             throw new IllegalArgumentException("service=" + service + " must be one of the kinds of node"
                     + (names.isEmpty() ? ", but there are none" : ": " + String.join(", ", names))
                     + Suggestions.didYouMean(service, names));
+        }
+        if (kinds != null) {
+            requireSizes(kinds);
+        }
+    }
+
+    private static void requireSizes(Map<String, KindOptions> kinds) {
+        if (kinds.values().stream().mapToLong(KindOptions::nodes).sum() > MAX_NODES) {
+            Map.Entry<String, KindOptions> largest = Collections.max(
+                    kinds.entrySet(),
+                    Comparator.comparingInt(kind -> kind.getValue().nodes()));
+            throw new IllegalArgumentException(
+                    "kinds." + largest.getKey() + ".nodes=" + largest.getValue().nodes()
+                            + " must be smaller: all kinds together can have at most " + MAX_NODES + " nodes");
         }
     }
 

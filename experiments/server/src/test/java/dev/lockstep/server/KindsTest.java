@@ -186,6 +186,8 @@ final class KindsTest {
             options.kinds.worker.arguments=["${stor.address}"]             | did you mean ${store.address}?
             options.kinds.worker.mainclas=A                                | did you mean mainClass?
             options.kinds.worker.nodes=0                                   | nodes=0 must be at least 1
+            options.kinds.worker.nodes=2147483647                          | kinds.worker.nodes=2147483647 must be smaller
+            groups=2000000000                                              | groups=2000000000 must be between
             options.kinds.leader={mainClass: A}                            | kinds.leader must be a name
             options.kinds.worker-1={mainClass: A}                          | kinds.worker-1 must be a name
             nodes=3                                                        | omit the field nodes
@@ -193,5 +195,11 @@ final class KindsTest {
             """)
     void badInputNamesItsCause(String assignment, String message) {
         assertThatThrownBy(() -> scenario(assignment)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aKindThatCannotFitTheHeapIsRejectedBeforeItsNodesStart() {
+        assertThatThrownBy(() -> Runner.prepare(scenario("options.kinds.worker.nodes=49000"), 1))
+                .hasMessageContaining("options.kinds.worker.nodes=49000 needs at least");
     }
 }

@@ -29,6 +29,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepPlan;
@@ -140,6 +141,10 @@ public final class ExploreCommand extends Subcommand {
     @Override
     protected int execute() {
         HuntPlan plan = plan();
+        return TimeOverflow.guard(plan.scenario(), () -> explore(plan));
+    }
+
+    private int explore(HuntPlan plan) {
         session.claimOutput(out);
         ExplorationStore store = new ExplorationStore(plan, out);
         PrintStream messages = session.messages();

@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.sweep.RunPlace;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,6 +56,10 @@ final class Explorer implements Hunter {
 
     @Override
     public Hunt run() {
+        return TimeOverflow.guard(plan.scenario(), this::explore);
+    }
+
+    private Hunt explore() {
         int next = Math.toIntExact(results.runs());
         Queue<Draft> inFlight = new ArrayDeque<>();
         try (OrderedExecutor<CoverageRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", workers())) {

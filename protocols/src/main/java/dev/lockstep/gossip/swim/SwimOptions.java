@@ -3,6 +3,7 @@ package dev.lockstep.gossip.swim;
 import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requireNotNegative;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
+import static dev.lockstep.protocol.OptionChecks.requireSchedulable;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AtEdges;
@@ -77,6 +78,7 @@ public record SwimOptions(
     @Internal
     public SwimOptions {
         requirePositive("period", period);
+        requireSchedulable("period", period, lifeguard.maxHealthMultiplier());
         requirePositive("pingTimeout", pingTimeout);
         if (pingTimeout.compareTo(period) >= 0) {
             throw new IllegalArgumentException("pingTimeout=" + pingTimeout + " must be below period=" + period

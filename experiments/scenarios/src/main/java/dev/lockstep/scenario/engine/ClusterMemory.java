@@ -3,6 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
@@ -17,6 +18,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +31,9 @@ public final class ClusterMemory {
 
     /** A lower bound for the event queue and the tables of a group that has its own. */
     private static final long MIN_BYTES_PER_PARTITION = 12_000;
+
+    /** A string and its array. */
+    private static final long MIN_BYTES_PER_HOST_NAME = 40;
 
     private static final long AMPLE_BYTES_PER_GROUP = 60_000;
     private static final long AMPLE_BYTES_PER_CLIENT = 8_000;
@@ -66,8 +72,22 @@ public final class ClusterMemory {
      * @throws dev.lockstep.data.InvalidInputException with a size that fits
      */
     public void require() {
+        requireHostNames();
         if (ampleBytes() > heapBytes && minBytes() > heapBytes) {
             throw HeapLimit.exceeded(subject(), minBytes(), remedies());
+        }
+    }
+
+    /** With kinds, each node holds the name of every node of its group. */
+    private void requireHostNames() {
+        NodeKinds kinds = NodeKinds.of(scenario.options());
+        long bytes = MIN_BYTES_PER_HOST_NAME * kinds.nodes() * scenario.nodes();
+        if (bytes > heapBytes) {
+            NodeKinds.Kind largest = Collections.max(kinds.all(), Comparator.comparingInt(NodeKinds.Kind::nodes));
+            throw HeapLimit.exceeded(
+                    "a run with options.kinds." + largest.name() + ".nodes=" + largest.nodes(),
+                    bytes,
+                    "use fewer nodes");
         }
     }
 

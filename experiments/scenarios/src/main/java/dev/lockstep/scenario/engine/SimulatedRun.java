@@ -32,6 +32,7 @@ import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.scenario.checks.RunChecks;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.scenario.results.ResultCollector;
+import dev.lockstep.scenario.syntax.TimeOverflow;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class SimulatedRun {
      * @param measureFrom operations that are invoked before this time are not measured
      */
     public SimulatedRun(Scenario scenario, long seed, List<Observer> observers, Duration measureFrom) {
-        this(() -> WiredSimulation.of(scenario, seed, measureFrom, observers));
+        this(() -> TimeOverflow.guard(scenario, () -> WiredSimulation.of(scenario, seed, measureFrom, observers)));
         if (!observers.isEmpty()) {
             driver.stayInOrder(OBSERVED);
         }
@@ -65,8 +66,13 @@ public final class SimulatedRun {
 
     /** Builds a run in which {@code decorator} wraps each node. */
     public SimulatedRun(Scenario scenario, long seed, List<Observer> observers, UnaryOperator<Node> decorator) {
-        this(WiredSimulation.of(
-                new RunComponents(scenario, seed, Duration.ZERO), observers, decorator, (node, factory) -> factory));
+        this(TimeOverflow.guard(
+                scenario,
+                () -> WiredSimulation.of(
+                        new RunComponents(scenario, seed, Duration.ZERO),
+                        observers,
+                        decorator,
+                        (node, factory) -> factory)));
     }
 
     /** Builds a run that can be repeated, each time with a new simulation from this supplier. */
@@ -197,13 +203,16 @@ public final class SimulatedRun {
     }
 
     public RunResult execute(ProgressListener progress) {
-        return StaticsLock.execute(scenario(), () -> outcomeOf(() -> runToVerdict(progress)))
-                .result();
+        return guarded(() -> outcomeOf(() -> runToVerdict(progress))).result();
     }
 
     /** Runs {@code rest}, which ends the simulation, and the end-of-run checks. */
     EndedRun executeBy(Supplier<StopReason> rest) {
-        return StaticsLock.execute(scenario(), () -> outcomeOf(() -> end(() -> watched(rest))));
+        return guarded(() -> outcomeOf(() -> end(() -> watched(rest))));
+    }
+
+    private <T> T guarded(Supplier<T> execution) {
+        return TimeOverflow.guard(scenario(), () -> StaticsLock.execute(scenario(), execution));
     }
 
     private EndedRun outcomeOf(Supplier<Ending> rest) {
@@ -222,7 +231,7 @@ public final class SimulatedRun {
     }
 
     public Run.Checked check(ProgressListener progress) {
-        CheckLedger ledger = StaticsLock.execute(scenario(), () -> runToVerdict(progress)).ledger;
+        CheckLedger ledger = guarded(() -> runToVerdict(progress)).ledger;
         return new Run.Checked(
                 ledger.checks(),
                 ledger.violation() == null ? Optional.empty() : collector().violation(ledger));

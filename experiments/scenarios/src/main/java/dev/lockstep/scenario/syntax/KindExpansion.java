@@ -73,6 +73,11 @@ public final class KindExpansion {
             return fields;
         }
         int groups = expanded.path("groups").asInt(1);
+        if (groups < 1 || groups > NodeKinds.MAX_NODES / kinds.nodes()) {
+            throw new IllegalArgumentException("groups="
+                    + expanded.path("groups").asText() + " must be between 1 and " + NodeKinds.MAX_NODES / kinds.nodes()
+                    + ", because the kinds have " + kinds.nodes() + " nodes in each");
+        }
         expanded.putIfAbsent(NODES, expanded.numberNode((long) groups * kinds.nodes()));
         if (options.at("/client/className").asText().isEmpty()) {
             expanded.putIfAbsent("clients", expanded.numberNode(0));

@@ -40,6 +40,13 @@ public final class ScenarioValidation {
     private ScenarioValidation() {}
 
     public static void check(Scenario scenario) {
+        TimeOverflow.guard(scenario, () -> {
+            checkFields(scenario);
+            return scenario;
+        });
+    }
+
+    private static void checkFields(Scenario scenario) {
         Cluster cluster = scenario.cluster();
         try {
             // the constructor resolves the regions that the topology names

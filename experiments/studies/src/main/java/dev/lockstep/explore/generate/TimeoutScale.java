@@ -32,6 +32,6 @@ public record TimeoutScale(Duration shortest, Duration longest) {
         double to = Math.max(from, maxMultiple * longest.toNanos());
         double nanos = from * StrictMath.pow(to / from, draw.unit(purpose));
         // round to tenths of a millisecond for readability
-        return Duration.ofNanos(Math.max(1, Math.round(nanos / 1e5)) * 100_000);
+        return Duration.ofNanos(Math.multiplyExact(Math.max(1, Math.round(nanos / 1e5)), 100_000));
     }
 }
