@@ -201,7 +201,7 @@ class LabServerTest {
                 wholeServer + "{mainClass: A};overrides=[{nodes: [0], from: 1s, options: {jars: ['@']}}]",
                 "preset=etcd;settings=@/a.env",
                 "preset=etcd;overrides=[{nodes: [0], settings: '@/a.env'}]",
-                "network.topology={regions: {csv: '@/a.csv'}}",
+                "network.topology={regions: {names: [a], csv: '@/a.csv'}}",
                 "costs=@/a.yaml",
                 "disk=@/a.yaml")) {
             HttpResponse<String> answer = startWith(fields, elsewhere);
