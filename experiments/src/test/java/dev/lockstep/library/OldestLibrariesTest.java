@@ -120,6 +120,23 @@ class OldestLibrariesTest {
     }
 
     @Test
+    void anOlderAsmIsBadInputAndNotAFailedServer() throws Exception {
+        Path jar = Files.copy(OLDEST.resolve("asm.jar"), directory.resolve("older.jar"));
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            Files.writeString(
+                    files.getPath("META-INF/MANIFEST.MF"),
+                    "Bundle-SymbolicName: org.objectweb.asm\nBundle-Version: 9.2.0\n");
+        }
+        Path scenario = Files.writeString(
+                directory.resolve("s.yaml"), "{protocol: server, clients: 0, options: {mainClass: Main}}");
+
+        try (URLClassLoader loader = oldest(jar)) {
+            assertThat(execute(loader, 2, "run", scenario.toString()))
+                    .contains("ASM 9.2.0 is too old", "asm 9.6 or newer");
+        }
+    }
+
+    @Test
     void theMetadataOfARelocatedCopyIsIgnored() throws IOException {
         Path metadata = Files.createDirectories(directory.resolve("META-INF/maven/com.google.guava/guava"));
         Files.writeString(metadata.resolve("pom.properties"), "version=11.0");

@@ -12,6 +12,7 @@ import dev.lockstep.kernel.Checkpoint;
 import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
+import dev.lockstep.library.OutdatedLibraryException;
 import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.measure.StreamedLinearizability;
@@ -297,6 +298,9 @@ public final class SimulatedRun {
             if (e.getCause() instanceof LinkageError mismatch && FailedCode.isLinkageFailure(mismatch)) {
                 // incompatible library versions are a setup error, not a bug in the protocol
                 throw mismatch;
+            }
+            if (e.getCause() instanceof OutdatedLibraryException outdated) {
+                throw outdated;
             }
             ledger = checks().cutShort(
                             kernel().hooks().checkActivity(), hungCalls().withStacks(withGaps(e)));
