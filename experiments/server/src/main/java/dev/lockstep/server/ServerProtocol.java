@@ -6,7 +6,6 @@ import com.google.common.io.Resources;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.library.Libraries;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -65,7 +64,6 @@ public final class ServerProtocol
     /** Reads no jars, so that a stored scenario can be shown on a machine that lacks them. */
     @Override
     public void validate(ServerOptions options, Cluster cluster) {
-        Libraries.THREADS.require();
         OptionValidation.check(options, cluster);
     }
 
