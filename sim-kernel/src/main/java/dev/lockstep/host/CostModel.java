@@ -127,9 +127,15 @@ public record CostModel(
         };
     }
 
+    /** The costs of a callback are added up, and their sum must fit virtual time. */
+    private static final int MAX_COST_DAYS = 365;
+
     private static void requireCost(String name, Duration cost) {
         if (cost.isNegative()) {
             throw new IllegalArgumentException(name + "=" + cost + " must not be negative");
+        }
+        if (cost.toDays() > MAX_COST_DAYS) {
+            throw new IllegalArgumentException(name + "=" + cost.toDays() + "d must be at most " + MAX_COST_DAYS + "d");
         }
     }
 

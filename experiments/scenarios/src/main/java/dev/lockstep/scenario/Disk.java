@@ -12,6 +12,8 @@ import java.time.Duration;
  * @param writeByteNanos the time to write one byte, in nanoseconds; 1 corresponds to 1 GB/s
  */
 public record Disk(DurationDistribution fsync, double writeByteNanos) {
+    /** Two syncs in a row must fit virtual time. */
+    private static final int MAX_FSYNC_DAYS = 50_000;
 
     /**
      * Validates the cost per byte.
@@ -19,6 +21,10 @@ public record Disk(DurationDistribution fsync, double writeByteNanos) {
      * @throws IllegalArgumentException unless {@code 0 <= writeByteNanos < 1e12}
      */
     public Disk {
+        if (fsync instanceof DurationDistribution.Constant constant
+                && constant.value().toDays() > MAX_FSYNC_DAYS) {
+            throw new IllegalArgumentException("fsync=" + fsync + " must be at most " + MAX_FSYNC_DAYS + "d");
+        }
         if (!(writeByteNanos >= 0 && writeByteNanos < 1e12)) {
             throw new IllegalArgumentException(
                     "writeByteNanos=" + writeByteNanos + " must be at least 0 and below 1e12 nanoseconds");

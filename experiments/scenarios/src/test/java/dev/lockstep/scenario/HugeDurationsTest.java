@@ -17,6 +17,8 @@ class HugeDurationsTest {
         "protocol=raft, options.searchInterval, 9223372036854775807ns",
         "protocol=raft, options.giveUpAfter, 9223372036854775807ns",
         "protocol=raft, checks.synchronousHop, 100000d",
+        "protocol=raft, costs.sendMessage, 36000d",
+        "protocol=pbft, disk.fsync, 106751d",
         "protocol=pbft, options.statusInterval, 100000d",
         "protocol=gossip, options.period, 36500d",
         "protocol=gossip, options.answerTimeout, 36500d",
