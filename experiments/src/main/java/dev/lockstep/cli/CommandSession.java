@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import com.google.common.io.CharStreams;
+import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryStore;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -63,6 +66,7 @@ public final class CommandSession {
     private CommandSpec command = CommandSpec.create();
 
     private final Map<Path, DirectoryLock> outputLocks = new LinkedHashMap<>();
+    private final SortedSet<Integer> revisions = new TreeSet<>();
     private Recorder recorder = Recorder.none();
     private @Nullable String fingerprint;
 
@@ -163,8 +167,14 @@ public final class CommandSession {
         err().println("lockstep: " + message);
     }
 
-    /** Prints the distinct notes of the scenarios. */
+    /** Declares a scenario that the command runs, so that its JSON and reports name the runtime revision. */
+    public void runs(Scenario scenario) {
+        revisions.add(scenario.effectiveRevision());
+    }
+
+    /** Prints the distinct notes of the scenarios that the command {@link #runs}. */
     public void notes(List<Scenario> scenarios) {
+        scenarios.forEach(this::runs);
         SweepLines.notes(scenarios).forEach(messages()::println);
         messages().flush();
     }
@@ -190,7 +200,12 @@ public final class CommandSession {
     }
 
     public void printJson(Object value) {
-        LockstepMapper.json().write(value, CharStreams.asWriter(data()));
+        Object named = switch (revisions.size()) {
+            case 0 -> value;
+            case 1 -> new ExtendedObject(value, "runtimeRevision", revisions.first());
+            default -> new ExtendedObject(value, "runtimeRevisions", revisions);
+        };
+        LockstepMapper.json().write(named, CharStreams.asWriter(data()));
         data().println();
         out().flush();
     }
@@ -246,7 +261,7 @@ public final class CommandSession {
         if (report.files.isEmpty()) {
             return;
         }
-        Page page = Origin.on(pageOf.apply(CommandLines.of(argumentsWithoutReports())));
+        Page page = Origin.on(pageOf.apply(CommandLines.of(argumentsWithoutReports())), revisions);
         for (Path file : reportFiles()) {
             PageFile.write(page, file);
             messages().println("report       " + file);

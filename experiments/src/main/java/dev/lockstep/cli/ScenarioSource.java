@@ -83,10 +83,15 @@ public final class ScenarioSource {
      * @throws InvalidInputException if the result is invalid; the message names the scenario's file, if any
      */
     public static Scenario changed(CatalogEntry entry, List<String> assignments) {
+        return changed(entry, tree(entry), assignments);
+    }
+
+    /** Like {@link #changed(CatalogEntry, List)}, for a variant of the experiment's {@link #tree}. */
+    public static Scenario changed(CatalogEntry entry, ScenarioTree base, List<String> assignments) {
+        ScenarioTree tree = base.with(assignments);
         if (!(entry instanceof FileEntry file)) {
-            return ScenarioTree.of(entry.scenario()).with(assignments).bind();
+            return tree.bind();
         }
-        ScenarioTree tree = file.tree.with(assignments);
         try {
             return tree.bind();
         } catch (InvalidInputException e) {

@@ -17,6 +17,10 @@ public enum RuntimeFeature {
     SIMULATED_URL_HOSTS(2),
     /** {@code Class.newInstance} creates the substitute of a JDK class. */
     SUBSTITUTED_NEW_INSTANCE(2),
+    /** The etcd presets model etcd's server: its serial disk writes, replication window, retries and reconnections. */
+    ETCD_SERVER(2),
+    /** With {@code rtt}, a client is near one member instead of near all. */
+    PRESET_CLIENT_SITES(2),
     /** Scheduling choices and a guest's random numbers are keyed. */
     KEYED_CHOICES(3),
     /** Shutdown hooks run. */
@@ -63,12 +67,22 @@ public enum RuntimeFeature {
     /** Every Byzantine behaviour obeys the protocol's message schema, and mutations preserve type arguments. */
     SIGNATURE_RULE(5),
     /** With shuffled ties, a closed loop that starts at time 0 loses no slots. */
-    LOAD_FROM_BOOT(5);
+    LOAD_FROM_BOOT(5),
+    /** The default workload has only the operations that the protocol supports, and a lower rate in a large cluster. */
+    ADAPTED_DEFAULT_LOAD(5),
+    /** The links of the etcd presets have a congestion window. */
+    ETCD_CONGESTION_CONTROL(5),
+    /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
+    REVISED_DEFAULTS(6);
 
     private final int firstRevision;
 
     RuntimeFeature(int firstRevision) {
         this.firstRevision = firstRevision;
+    }
+
+    public int firstRevision() {
+        return firstRevision;
     }
 
     public boolean isIn(int revision) {

@@ -161,7 +161,9 @@ public final class ExperimentResult {
      */
     public ExperimentResult report(Path file) {
         PageFile.write(
-                Origin.on(collector.page(sweep, Thresholds.none(), wallSeconds, "# run the Java method " + caller)),
+                Origin.on(
+                        collector.page(sweep, Thresholds.none(), wallSeconds, "# run the Java method " + caller),
+                        sweep.plan().runtimeRevisions()),
                 file);
         return this;
     }

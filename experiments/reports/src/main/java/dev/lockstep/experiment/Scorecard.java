@@ -133,7 +133,11 @@ public final class Scorecard {
 
         /** Writes every row and the charts as a self-contained {@code .html} page, or as {@code .md}. */
         public Result report(Path file) {
-            PageFile.write(Origin.on(report.page("# run the Java program that wrote this page")), file);
+            PageFile.write(
+                    Origin.on(
+                            report.page("# run the Java program that wrote this page"),
+                            List.of(result.plan().contenders().get(0).scenario().effectiveRevision())),
+                    file);
             return this;
         }
 

@@ -27,6 +27,7 @@ public final class BaselineReport {
     private final List<CaseComparison> cases;
     private final List<String> realCases;
     private final String version;
+    private final List<Fact> changes = new ArrayList<>();
     private final @Nullable CostComparison costs;
 
     /**
@@ -47,6 +48,18 @@ public final class BaselineReport {
         this.realCases = List.copyOf(realCases);
         this.version = version;
         this.costs = costs;
+    }
+
+    /** Names the runtime revisions of both sides if they differ, and returns this report. */
+    @Internal
+    public BaselineReport acrossRevisions(List<Integer> before, List<Integer> now) {
+        if (!before.equals(now)) {
+            changes.add(new Fact(
+                    "runtime",
+                    Origin.revision(before).text() + " in the baseline, "
+                            + Origin.revision(now).text() + " now, so a change may come from the upgrade of Lockstep"));
+        }
+        return this;
     }
 
     /** Returns the verdict, the cases that regressed, and what was not compared. */
@@ -184,7 +197,7 @@ public final class BaselineReport {
     }
 
     private Facts notes() {
-        List<Fact> notes = new ArrayList<>();
+        List<Fact> notes = new ArrayList<>(changes);
         if (costs != null && costs.impossible() != null) {
             notes.add(new Fact("costs", "not compared: " + costs.impossible()));
         } else if (costs != null) {

@@ -11,9 +11,11 @@ import dev.lockstep.store.LockstepVersion;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The provenance of results: when they were measured, on which machine, and by which build. */
 @Internal
@@ -37,19 +39,34 @@ public final class Origin {
 
     /** Returns one line per field. */
     public static List<String> lines() {
-        return TextWriter.lines(facts());
+        return TextWriter.lines(new Facts(facts()));
     }
 
-    private static Facts facts() {
-        return new Facts(fields().entrySet().stream()
+    private static List<Fact> facts() {
+        return fields().entrySet().stream()
                 .map(field -> new Fact(field.getKey(), field.getValue()))
-                .toList());
+                .toList();
     }
 
     /** Returns the page with a provenance section appended. */
-    public static Page on(Page page) {
+    public static Page on(Page page, Collection<Integer> runtimeRevisions) {
+        List<Fact> facts = new ArrayList<>(facts());
+        if (!runtimeRevisions.isEmpty()) {
+            facts.add(revision(runtimeRevisions));
+        }
         List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(Section.of("Environment", facts()));
+        sections.add(Section.of("Environment", new Facts(facts)));
         return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    /** Returns the line that names the runtime revisions of a result. */
+    static Fact revision(Collection<Integer> runtimeRevisions) {
+        return new Fact(
+                "runtime",
+                runtimeRevisions.stream()
+                        .distinct()
+                        .sorted()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" and ", "revision ", "")));
     }
 }

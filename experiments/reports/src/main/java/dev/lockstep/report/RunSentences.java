@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LeaseMeasure;
@@ -169,7 +170,7 @@ final class RunSentences {
     static Facts cost(RunResult result) {
         double wallSeconds = Math.max(result.wallSeconds(), 1e-9);
         double pace = result.virtualSeconds() / wallSeconds;
-        return Facts.of(
+        List<Fact> facts = Lists.newArrayList(
                 new Fact(
                         "time",
                         String.format(
@@ -182,7 +183,11 @@ final class RunSentences {
                 new Fact(
                         "events",
                         String.format(
-                                Locale.ROOT, "%,d; %,.0f per second", result.events(), result.events() / wallSeconds)),
-                new Fact("fingerprint", result.fingerprint()));
+                                Locale.ROOT, "%,d; %,.0f per second", result.events(), result.events() / wallSeconds)));
+        if (result.runtimeRevision() != null) {
+            facts.add(Origin.revision(List.of(result.runtimeRevision())));
+        }
+        facts.add(new Fact("fingerprint", result.fingerprint()));
+        return new Facts(facts);
     }
 }

@@ -75,7 +75,10 @@ public final class SweepLines {
                 workers == 1 ? "worker" : "workers",
                 // runs on real threads report their CPU time as a resource instead
                 result.cpuSeconds() > 0 ? String.format(Locale.ROOT, ", %.2f s of CPU", result.cpuSeconds()) : "");
-        return Facts.of(new Fact(task, cost), new Fact("fingerprint", result.fingerprint()));
+        return Facts.of(
+                new Fact(task, cost),
+                Origin.revision(result.plan().runtimeRevisions()),
+                new Fact("fingerprint", result.fingerprint()));
     }
 
     /** Returns the verdict, the first failures and the undecided checks. */

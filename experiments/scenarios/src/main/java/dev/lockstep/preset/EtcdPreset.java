@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.node.RuntimeFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -120,7 +121,7 @@ final class EtcdPreset implements Preset {
     }
 
     @Override
-    public ObjectNode fields(Settings settings, int nodes) {
+    public ObjectNode fields(Settings settings, int nodes, int revision) {
         long tickMillis = millis(settings, "heartbeat-interval", 100);
         long electionMillis = millis(settings, "election-timeout", 1000);
         validate(tickMillis, electionMillis);
@@ -129,39 +130,48 @@ final class EtcdPreset implements Preset {
         ObjectNode fields = JsonNodeFactory.instance.objectNode().put("protocol", "raft");
         ObjectNode options = fields.putObject("options")
                 .put("tickTimers", true)
-                .put("persistence", "SERIAL")
                 .put("heartbeatInterval", tickMillis + "ms")
                 .put("electionTimeoutMin", wholeTicksMillis + "ms")
                 .put("electionTimeoutMax", 2 * wholeTicksMillis + "ms")
                 .put("retryTimeout", READ_INDEX_RETRY_MILLIS + "ms");
-        options.putObject("elections")
-                .put("preVote", settings.flag("pre-vote", version.defaultPreVote()))
-                .put("preferLongestConnected", true);
+        options.putObject("elections").put("preVote", settings.flag("pre-vote", version.defaultPreVote()));
         options.putObject("reads").put("mode", "FOLLOWER_READ_INDEX");
         options.putObject("requests")
                 .put("forwarding", true)
-                .put("atMostOnce", true)
                 .put("deduplicateAcrossTerms", true)
                 .put("timeout", (REQUEST_ALLOWANCE_MILLIS + 2 * wholeTicksMillis) + "ms");
-        putGuards(settings, options.putObject("guards"));
-        putReplication(options.putObject("replication"));
+        options.putObject("replication").put("maxBatchBytes", MAX_MESSAGE_BYTES);
         options.putObject("snapshots")
                 .put("everyEntries", snapshotCount(settings))
                 .put("everyLogBytes", 0)
-                .put("incremental", true)
                 .put("trailingEntries", catchUpEntries(settings));
+        if (RuntimeFeature.ETCD_SERVER.isIn(revision)) {
+            putServer(fields, wholeTicksMillis);
+        }
+        if (RuntimeFeature.RAFT_GUARDS.isIn(revision)) {
+            putGuards(settings, options.putObject("guards"));
+        }
+        if (RuntimeFeature.ETCD_CONGESTION_CONTROL.isIn(revision)) {
+            fields.withObjectProperty("network").put("congestionControl", "CUBIC");
+        }
+        return fields;
+    }
+
+    private static void putServer(ObjectNode fields, long electionMillis) {
+        ObjectNode options = fields.withObjectProperty("options").put("persistence", "SERIAL");
+        options.withObjectProperty("elections").put("preferLongestConnected", true);
+        options.withObjectProperty("requests").put("atMostOnce", true);
+        options.withObjectProperty("snapshots").put("incremental", true);
+        putReplication(options.withObjectProperty("replication"));
         fields.putObject("network")
-                .put("congestionControl", "CUBIC")
                 .putObject("retransmission")
                 .put("attempts", STREAM_RETRANSMISSIONS)
-                .put("longest", (DIAL_ALLOWANCE_MILLIS + wholeTicksMillis) + "ms");
-        return fields;
+                .put("longest", (DIAL_ALLOWANCE_MILLIS + electionMillis) + "ms");
     }
 
     /** etcd limits the size and the number of messages in flight, but not their entries, and fills that window. It does not repair a member that has lost its log. */
     private static void putReplication(ObjectNode replication) {
         replication
-                .put("maxBatchBytes", MAX_MESSAGE_BYTES)
                 .put("maxBatchEntries", MAX_MESSAGE_BYTES)
                 .put("pipelineMessages", MAX_INFLIGHT_MESSAGES)
                 .put("pipelineBytes", MAX_INFLIGHT_MESSAGES * MAX_MESSAGE_BYTES)

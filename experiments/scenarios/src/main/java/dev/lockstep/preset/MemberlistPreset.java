@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.JsonNodes;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.RuntimeRevision;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +50,7 @@ final class MemberlistPreset implements Preset {
     @Override
     public ObjectNode redacted(JsonNode written) {
         Settings defaults = new Settings(JsonNodeFactory.instance.objectNode(), environmentPrefix());
-        fields(defaults, 1);
+        fields(defaults, 1, RuntimeRevision.LATEST);
         Predicate<String> isModeled =
                 name -> defaults.known().stream().anyMatch(known -> defaults.isSameName(known, name));
         ObjectNode settings = parsed(written);
@@ -129,7 +131,7 @@ final class MemberlistPreset implements Preset {
     }
 
     @Override
-    public ObjectNode fields(Settings settings, int nodes) {
+    public ObjectNode fields(Settings settings, int nodes, int revision) {
         ObjectNode fields = JsonNodeFactory.instance.objectNode().put("protocol", "swim");
         fields.putObject("network").put("ordering", "DATAGRAM");
         // members serve no reads, and gossip is not meant for high rates
@@ -143,6 +145,10 @@ final class MemberlistPreset implements Preset {
         putProbing(settings, options, extensions);
         putSuspicion(settings, options);
         putDissemination(settings, options, extensions);
+        if (RuntimeFeature.FULL_STATE_SYNC.isIn(revision)) {
+            extensions.put(
+                    "memberBytes", settings.flag("EnableCompression", true) ? COMPRESSED_MEMBER_BYTES : MEMBER_BYTES);
+        }
         extensions
                 .putObject("userEvents")
                 .put("enabled", true)
@@ -195,7 +201,6 @@ final class MemberlistPreset implements Preset {
                 .put("toTheDead", text(settings, "GossipToTheDeadTime", Duration.ofSeconds(isWan ? 60 : 30)));
         Duration tcpTimeout = positive(settings, "TCPTimeout", Duration.ofSeconds(isWan ? 30 : 10));
         extensions
-                .put("memberBytes", settings.flag("EnableCompression", true) ? COMPRESSED_MEMBER_BYTES : MEMBER_BYTES)
                 .put("retransmitMultiplier", multiplier(settings, "RetransmitMult", 4))
                 .put("pushPullInterval", text(settings, "PushPullInterval", Duration.ofSeconds(isWan ? 60 : 30)))
                 .put("pushPullTimeout", DurationText.format(tcpTimeout));

@@ -12,6 +12,8 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.RuntimeRevision;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -48,7 +50,7 @@ public final class Presets {
 
     /** Returns whether an assignment affects the preset, and must therefore be applied before expansion. */
     public static boolean isAssignment(String assignment) {
-        return assignment.matches("(?s)\\s*(" + PRESET + "|" + SETTINGS + "|" + RTT + ")\\s*[.=].*");
+        return assignment.matches("(?s)\\s*(" + PRESET + "|" + SETTINGS + "|" + RTT + "|runtimeRevision)\\s*[.=].*");
     }
 
     public static List<String> names() {
@@ -59,10 +61,11 @@ public final class Presets {
      * Returns the scenario with its preset expanded, or the same object if it has no preset.
      *
      * @param defaultNodes the number of members if the scenario does not specify one
+     * @param revision the runtime revision whose version of the preset applies
      * @throws IllegalArgumentException if a field is invalid; the message names the field, its value and the allowed
      *     values
      */
-    public static ObjectNode expand(ObjectNode scenario, int defaultNodes) {
+    public static ObjectNode expand(ObjectNode scenario, int defaultNodes, int revision) {
         if (!scenario.has(PRESET) && !scenario.has(SETTINGS) && !scenario.has(RTT)) {
             return scenario;
         }
@@ -71,20 +74,24 @@ public final class Presets {
         List<String> notes = new ArrayList<>(preset.notes(settings));
         Optional<Integer> listed = preset.members(settings).map(members -> listedNodes(scenario, members, notes));
         int nodes = listed.orElse(nodesOf(scenario, defaultNodes));
-        ObjectNode fields = preset.fields(settings, nodes);
+        ObjectNode fields = preset.fields(settings, nodes, revision);
         requireProtocol(preset, fields.path(PROTOCOL).asText(), scenario.path(PROTOCOL));
         if (scenario.hasNonNull(RTT)) {
-            fields.withObjectProperty("network").set("topology", topologyOf(scenario));
+            fields.withObjectProperty("network").set("topology", topologyOf(scenario, revision));
         }
         ObjectNode own = scenario.deepCopy().remove(List.of(PRESET, SETTINGS, RTT));
         if (listed.isPresent() && !own.hasNonNull(NODES)) {
             own.put(NODES, nodes);
         }
-        SettingOverrides overrides = new SettingOverrides(preset, scenario.path(SETTINGS), nodes);
+        SettingOverrides overrides = new SettingOverrides(preset, scenario.path(SETTINGS), nodes, revision);
         Set<String> ignored = new LinkedHashSet<>(settings.unread());
         ignored.addAll(overrides.expandIn(own));
         for (String name : ignored) {
-            fields.withArrayProperty("ignoredSettings").add(name + IgnoredSettings.hint(name, preset, settings));
+            String hint = revision < RuntimeRevision.LATEST
+                            && !defaultsOf(preset, nodes).valueOf(name).isEmpty()
+                    ? " (only later runtime revisions model it)"
+                    : IgnoredSettings.hint(name, preset, settings);
+            fields.withArrayProperty("ignoredSettings").add(name + hint);
         }
         Stream.concat(notes.stream(), overrides.notes().stream())
                 .forEach(note -> fields.withArrayProperty("presetNotes").add(note));
@@ -104,8 +111,7 @@ public final class Presets {
         Preset preset = named(scenario.path(PRESET));
         int nodes = nodesOf(scenario, defaultNodes);
         String name = nameAt(List.of(path.split("\\.", -1)), preset);
-        Settings defaults = settingsOf(MissingNode.getInstance(), preset);
-        preset.fields(defaults, nodes);
+        Settings defaults = defaultsOf(preset, nodes);
         if (defaults.valueOf(name).isEmpty()) {
             throw new IllegalArgumentException("settings." + path + IgnoredSettings.hint(name, preset, defaults)
                     + " must be a setting that preset=" + preset.name() + " models: "
@@ -115,7 +121,7 @@ public final class Presets {
         alone.properties().removeIf(setting -> !defaults.isSameName(setting.getKey(), name));
         Settings settings = settingsOf(alone, preset);
         try {
-            preset.fields(settings, nodes);
+            preset.fields(settings, nodes, RuntimeRevision.LATEST);
         } catch (IllegalArgumentException e) {
             // a value that was read conflicts at most with the defaults of other settings
             if (settings.valueOf(name).isEmpty()) {
@@ -273,6 +279,13 @@ public final class Presets {
                 .orElseGet(() -> Suggestions.unknown(name, names()));
     }
 
+    /** Returns the defaults of all settings that the latest revision models. */
+    private static Settings defaultsOf(Preset preset, int nodes) {
+        Settings defaults = settingsOf(MissingNode.getInstance(), preset);
+        preset.fields(defaults, nodes, RuntimeRevision.LATEST);
+        return defaults;
+    }
+
     static Settings settingsOf(JsonNode settings, Preset preset) {
         return new Settings(inlined(settings, preset), preset.environmentPrefix());
     }
@@ -295,7 +308,7 @@ public final class Presets {
      * Builds a topology in which members are {@code rtt} apart and each client is in the data centre of the member it
      * connects to.
      */
-    private static JsonNode topologyOf(ObjectNode scenario) {
+    private static JsonNode topologyOf(ObjectNode scenario, int revision) {
         JsonNode rtt = scenario.path(RTT);
         if (scenario.path("network").has("topology")) {
             throw new IllegalArgumentException("rtt=" + rtt.asText() + " must not be set with network.topology");
@@ -303,9 +316,11 @@ public final class Presets {
         Duration oneWay = roundTrip(rtt).dividedBy(2);
         Topology.Mesh local = (Topology.Mesh) NetworkConfig.defaults().topology();
         Topology.Mesh mesh = new Topology.Mesh(DurationDistribution.constant(oneWay));
+        Topology.Mesh wide = RuntimeFeature.PRESET_CLIENT_SITES.isIn(revision)
+                ? mesh.withLocalDelay(local.delay())
+                : mesh.withClientDelay(local.delay());
         boolean isWide = oneWay.toNanos() > local.delay().nanos().mean();
-        NetworkConfig network =
-                NetworkConfig.defaults().withTopology(isWide ? mesh.withLocalDelay(local.delay()) : mesh);
+        NetworkConfig network = NetworkConfig.defaults().withTopology(isWide ? wide : mesh);
         return LockstepMapper.json().toTree(network).path("topology");
     }
 

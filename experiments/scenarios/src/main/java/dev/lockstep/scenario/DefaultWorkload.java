@@ -1,6 +1,7 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
@@ -35,9 +36,12 @@ public final class DefaultWorkload {
     private DefaultWorkload() {}
 
     /** Returns the default workload. The arguments need not be valid, because the scenario is validated later. */
-    static Workload of(String protocolName, Record options, int nodes, int clients, int groups) {
+    static Workload of(String protocolName, Record options, int nodes, int clients, int groups, int revision) {
         Protocol<?> protocol = Protocols.named(protocolName);
-        if (clients < 1 || groups < 1 || !protocol.defaultOptions().getClass().isInstance(options)) {
+        if (!RuntimeFeature.ADAPTED_DEFAULT_LOAD.isIn(revision)
+                || clients < 1
+                || groups < 1
+                || !protocol.defaultOptions().getClass().isInstance(options)) {
             return USUAL;
         }
         double rate = rate(protocol, nodes, groups);
@@ -45,6 +49,23 @@ public final class DefaultWorkload {
                 rate / groups < MIN_POISSON_RATE && rate < USUAL_RATE ? Arrivals.CONSTANT : USUAL.arrivals();
         OpenLoop load = new OpenLoop(arrivals, rate, USUAL.start(), USUAL.stop(), USUAL.operations());
         return OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load));
+    }
+
+    /** Returns a scenario with the default workload of a revision other than its own, unless it sets a workload. */
+    static Scenario asIn(int revision, Scenario scenario) {
+        if (revision == scenario.effectiveRevision() || !isUsedBy(scenario)) {
+            return scenario;
+        }
+        Workload load = of(
+                scenario.protocol(),
+                scenario.options(),
+                scenario.nodes(),
+                scenario.clients(),
+                scenario.groups(),
+                revision);
+        return load.equals(scenario.workload())
+                ? scenario
+                : scenario.toBuilder().workload(load).unvalidated();
     }
 
     /** Returns the default rate of all groups together, in operations per second. */
@@ -70,7 +91,9 @@ public final class DefaultWorkload {
 
     /** Returns a note if the default rate was lowered for this scenario. */
     static Optional<String> note(Scenario scenario) {
-        if (!isUsedBy(scenario) || scenario.workload().equals(OperationKinds.IDLE)) {
+        if (!isUsedBy(scenario)
+                || scenario.workload().equals(USUAL)
+                || scenario.workload().equals(OperationKinds.IDLE)) {
             return Optional.empty();
         }
         double rate = rate(Protocols.named(scenario.protocol()), scenario.nodes(), scenario.groups());

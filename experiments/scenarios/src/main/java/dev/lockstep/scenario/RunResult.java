@@ -80,6 +80,8 @@ import org.jspecify.annotations.Nullable;
  * @param machines the utilization, leaders and load of each shared machine; null if the scenario has none
  * @param clusterOverTime the unavailable groups and the machines as time series; null without groups and machines
  * @param nodeNames the name of each replica, such as {@code worker-1}; null unless the scenario has kinds of nodes
+ * @param runtimeRevision the revision of simulated behaviour; null on real threads, and in results stored by versions
+ *     without this field
  */
 public record RunResult(
         String scenario,
@@ -123,7 +125,8 @@ public record RunResult(
         @Default("[]") List<Decision> decisions,
         @Nullable List<MachineUse> machines,
         @Nullable ClusterOverTime clusterOverTime,
-        @Nullable List<String> nodeNames) {
+        @Nullable List<String> nodeNames,
+        @Nullable Integer runtimeRevision) {
 
     /**
      * Copies the collections, and restores the order of maps that were read from a file. If {@code checks} is empty, it
@@ -238,6 +241,7 @@ public record RunResult(
                 loadSteps,
                 checks,
                 List.of(),
+                null,
                 null,
                 null,
                 null);

@@ -83,8 +83,7 @@ import org.jspecify.annotations.Nullable;
  * @param routing how a generated operation finds its group; null for {@link Routing#AUTO}, which is stored only where
  *     it routes by key
  * @param controllers the controllers that change the cluster while it runs; null for none
- * @param runtimeRevision the revision of simulated behaviour: the flow control of the built-in protocols, and the
- *     schedules, identity hashes and disks of libraries with their own threads; null for the latest
+ * @param runtimeRevision the revision of simulated behaviour, defaults and presets; null for the latest
  * @param memory the memory limit of each replica; null for none
  * @param faultModel the limits on generated faults, and the intended exits; null for none
  * @param unset internal: the fields that the user has not set, among those whose default depends on the context
@@ -160,10 +159,8 @@ public record Scenario(
         if (eventLimit < 1) {
             throw new IllegalArgumentException("eventLimit=" + eventLimit + " must be at least 1");
         }
-        if (runtimeRevision != null
-                && (runtimeRevision < RuntimeRevision.FIRST || runtimeRevision > RuntimeRevision.LATEST)) {
-            throw new IllegalArgumentException("runtimeRevision=" + runtimeRevision + " must be between "
-                    + RuntimeRevision.FIRST + " and " + RuntimeRevision.LATEST + ", the latest of this release");
+        if (runtimeRevision != null) {
+            RuntimeRevision.requireKnown(runtimeRevision);
         }
         if (logicalProcesses != null && (logicalProcesses < 2 || logicalProcesses > MAX_LOGICAL_PROCESSES)) {
             throw new IllegalArgumentException(
@@ -377,6 +374,10 @@ public record Scenario(
      */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(network.topology().notes(cluster()));
+        if (effectiveRevision() < RuntimeRevision.LATEST) {
+            notes.add("runtime revision " + runtimeRevision
+                    + " has the behaviour and defaults of an earlier release; the latest is " + RuntimeRevision.LATEST);
+        }
         DefaultWorkload.note(this).ifPresent(notes::add);
         notes.addAll(workload.notes(duration));
         if (clients > 0) {

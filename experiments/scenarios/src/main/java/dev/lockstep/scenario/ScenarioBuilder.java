@@ -9,6 +9,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.workload.OpenLoop;
@@ -18,6 +19,7 @@ import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -355,7 +357,7 @@ public final class ScenarioBuilder {
     }
 
     /**
-     * Pins the revision of the built-in protocols and the thread runtime, so that a run repeats in later releases.
+     * Pins the revision of simulated behaviour, defaults and presets, so that a run repeats in later releases.
      * The default, null, means the latest.
      */
     public ScenarioBuilder runtimeRevision(@Nullable Integer revision) {
@@ -382,7 +384,10 @@ public final class ScenarioBuilder {
      *     its value and the allowed values
      */
     public Scenario build() {
-        return unvalidated().validated();
+        Scenario scenario = unvalidated();
+        return PresetSource.hasOtherRevision(scenario)
+                ? ScenarioTree.of(scenario).bind()
+                : scenario.validated();
     }
 
     /** Builds the scenario without validating the fields against each other, as a base for further changes. */
@@ -400,7 +405,13 @@ public final class ScenarioBuilder {
                 costs,
                 disk,
                 unset.contains(DefaultWorkload.FIELD)
-                        ? DefaultWorkload.of(protocol, options, nodes, clients, groups)
+                        ? DefaultWorkload.of(
+                                protocol,
+                                options,
+                                nodes,
+                                clients,
+                                groups,
+                                Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST))
                         : workload,
                 administration,
                 randomAdministration,

@@ -11,6 +11,8 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.preset.SettingsFiles;
 import dev.lockstep.protocol.Protocol;
@@ -28,6 +30,7 @@ import dev.lockstep.workload.Routing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,12 @@ public final class ScenarioTree {
 
     @Internal
     public static final String SEED = "seed";
+
+    @Internal
+    public static final String REVISION = "runtimeRevision";
+
+    /** Revisions 1 to 4 became selectable in one release, so they share its defaults. */
+    private static final int OLDEST_SELECTABLE_DEFAULTS = 4;
 
     private static final String PROTOCOL = "protocol";
     private static final String ROUTING = "routing";
@@ -55,7 +64,11 @@ public final class ScenarioTree {
      */
     private final @Nullable UnsetFields unset;
 
-    private ScenarioTree(ObjectNode root, @Nullable Path file, @Nullable UnsetFields unset) {
+    /** The release as which the fields are interpreted, given as its latest runtime revision. */
+    private final int release;
+
+    private ScenarioTree(ObjectNode root, @Nullable Path file, @Nullable UnsetFields unset, int release) {
+        this.release = release;
         this.unset = unset;
         this.root = root;
         this.file = file;
@@ -86,7 +99,8 @@ public final class ScenarioTree {
 
     /** Returns the tree of a scenario, with every field written out. */
     public static ScenarioTree of(Scenario scenario) {
-        return new ScenarioTree((ObjectNode) LockstepMapper.json().toTree(scenario), null, scenario.unset());
+        return new ScenarioTree(
+                (ObjectNode) LockstepMapper.json().toTree(scenario), null, scenario.unset(), RuntimeRevision.LATEST);
     }
 
     /**
@@ -98,7 +112,7 @@ public final class ScenarioTree {
         if (!(tree instanceof ObjectNode object)) {
             throw new InvalidInputException("a scenario must be an object with fields such as protocol and nodes");
         }
-        return new ScenarioTree(object.deepCopy(), null, null);
+        return new ScenarioTree(object.deepCopy(), null, null, RuntimeRevision.LATEST);
     }
 
     /** Returns the tree of a stored run's scenario, whose faults may name types that the protocol does not have. */
@@ -125,10 +139,62 @@ public final class ScenarioTree {
                 : written;
     }
 
+    /**
+     * Returns a tree that gives the runs which these fields gave in another release.
+     *
+     * @param latestRevision the latest runtime revision of that release
+     */
+    @Internal
+    public ScenarioTree asOfRelease(int latestRevision) {
+        return new ScenarioTree(root, file, unset, latestRevision);
+    }
+
+    /** Returns the runtime revision that applies if the fields set none. */
+    @Internal
+    public int defaultRevision() {
+        return release;
+    }
+
+    static Optional<Integer> revisionOf(JsonNode fields) {
+        return fields.hasNonNull(REVISION)
+                ? Optional.of(LockstepMapper.json()
+                        .bindOver(
+                                new Revision(RuntimeRevision.LATEST),
+                                JsonTrees.emptyObject().set(REVISION, fields.get(REVISION)))
+                        .runtimeRevision())
+                : Optional.empty();
+    }
+
+    private record Revision(int runtimeRevision) {
+        Revision {
+            RuntimeRevision.requireKnown(runtimeRevision);
+        }
+    }
+
+    /** Returns the revision whose defaults and presets apply. */
+    private int revisionOfDefaults() {
+        return RuntimeFeature.REVISED_DEFAULTS.isIn(release)
+                ? Math.max(OLDEST_SELECTABLE_DEFAULTS, revisionOf(root).orElse(release))
+                : release;
+    }
+
+    /** Validates the revision before other fields, because a file of a later release may have unknown ones. */
+    private ScenarioTree withRevisionOfRelease() {
+        if (revisionOf(root).isPresent() || release == RuntimeRevision.LATEST) {
+            return this;
+        }
+        ObjectNode fields = root.deepCopy().put(REVISION, release);
+        if (release == RuntimeRevision.FIRST && predatesRouting()) {
+            fields.put(ROUTING, Routing.CLIENT.name());
+        }
+        return new ScenarioTree(fields, file, unset, release);
+    }
+
     /** Returns a tree whose workload does not follow the protocol and the size: its own, or {@link OpenLoop#defaults}. */
     @Internal
     public ScenarioTree withFixedWorkload() {
-        return new ScenarioTree(root, file, unset == null ? UnsetFields.NONE : unset.without(DefaultWorkload.FIELD));
+        return new ScenarioTree(
+                root, file, unset == null ? UnsetFields.NONE : unset.without(DefaultWorkload.FIELD), release);
     }
 
     /**
@@ -148,7 +214,7 @@ public final class ScenarioTree {
      * next to that file.
      */
     public ScenarioTree readFrom(Path scenarioFile) {
-        return new ScenarioTree(root, scenarioFile, unset);
+        return new ScenarioTree(root, scenarioFile, unset, release);
     }
 
     /**
@@ -187,7 +253,7 @@ public final class ScenarioTree {
                 stillUnset = stillUnset == null ? null : stillUnset.withSource(null);
             }
         }
-        return new ScenarioTree(changed, file, stillUnset);
+        return new ScenarioTree(changed, file, stillUnset, release);
     }
 
     /** Returns a tree in which these administrative actions replace both the listed and the randomly generated ones. */
@@ -195,7 +261,7 @@ public final class ScenarioTree {
         ObjectNode changed = root.deepCopy();
         changed.set(ADMINISTRATION, actions);
         changed.remove(RANDOM_ADMINISTRATION);
-        return new ScenarioTree(changed, file, unset);
+        return new ScenarioTree(changed, file, unset, release);
     }
 
     /**
@@ -222,7 +288,7 @@ public final class ScenarioTree {
      */
     public Scenario bind() {
         try {
-            ScenarioTree located = withoutLocations();
+            ScenarioTree located = withRevisionOfRelease().withoutLocations();
             return located.withoutPreset().bindExpanded(located.presetSource());
         } catch (InvalidInputException e) {
             throw e;
@@ -243,13 +309,14 @@ public final class ScenarioTree {
 
     private ScenarioTree withoutLocations() {
         return new ScenarioTree(
-                LocationExpansion.expand(KindExpansion.expand(root, file), this::bindCluster), file, unset);
+                LocationExpansion.expand(KindExpansion.expand(root, file), this::bindCluster), file, unset, release);
     }
 
     /** Binds the fields that decide where the replicas are, without validating them against each other. */
     private Scenario bindCluster(ObjectNode fields) {
-        ScenarioTree plain =
-                new ScenarioTree(fields.deepCopy().remove(List.of(OPTIONS, "overrides")), file, unset).withoutPreset();
+        ScenarioTree plain = new ScenarioTree(
+                        fields.deepCopy().remove(List.of(OPTIONS, "overrides")), file, unset, release)
+                .withoutPreset();
         ObjectNode cluster = plain.root.deepCopy().retain("nodes", "clients", "groups", "machines", "network");
         MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(cluster, field, file));
         if (file != null) {
@@ -262,10 +329,10 @@ public final class ScenarioTree {
     private ScenarioTree withoutPreset() {
         ObjectNode source = loadedSource();
         ObjectNode written = SettingsFiles.embed(root, file);
-        ObjectNode fields = source != null && PresetSource.isAssigned(root)
+        ObjectNode fields = source != null && PresetSource.isAssigned(source, root)
                 ? PresetSource.expandAgain(source, written)
-                : Presets.expand(written, ScenarioBuilder.DEFAULT_NODES);
-        return new ScenarioTree(fields, file, unset);
+                : Presets.expand(written, ScenarioBuilder.DEFAULT_NODES, revisionOfDefaults());
+        return new ScenarioTree(fields, file, unset, release);
     }
 
     /** Returns the unexpanded fields of the scenario from which this tree was made, if it had a preset. */
@@ -336,7 +403,8 @@ public final class ScenarioTree {
         ObjectNode rest = withLocatedClasses();
         Record options = bindOptions(protocol.defaultOptions(), rest.path(OPTIONS));
         // validate later: the options must fit the tree's number of nodes, not the default one
-        ScenarioBuilder defaults = Scenario.builder(protocol.name()).options(options);
+        ScenarioBuilder defaults =
+                Scenario.builder(protocol.name()).options(options).runtimeRevision(revisionOfDefaults());
         Scenario base = (unset == null ? defaults : defaults.workload(OpenLoop.defaults())).unvalidated();
         if (seed().isPresent() || root.path(SEED).isNull()) {
             rest.remove(SEED);
@@ -349,12 +417,14 @@ public final class ScenarioTree {
         }
         ScenarioValidation.requireNamedNodes(rest.path("faultModel"));
         Scenario bound = FaultExpansion.bindOver(base, rest);
-        return bound.toBuilder()
+        Scenario complete = bound.toBuilder()
                 .unset(Objects.requireNonNullElse(unset, bound.unset())
                         .withAutomaticOf(bound.unset())
                         .withSource(presetSource))
+                .runtimeRevision(revisionOf(root).orElse(null))
                 .administration(AdministrationParser.read(root.path(ADMINISTRATION), protocol))
-                .build();
+                .unvalidated();
+        return DefaultWorkload.asIn(revisionOfDefaults(), complete).validated();
     }
 
     /**

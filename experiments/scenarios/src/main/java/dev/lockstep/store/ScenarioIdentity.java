@@ -7,6 +7,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
 
 /**
  * Normalizes stored scenarios for comparison. Unlike a hash, the result is unaffected by a reworded description or by a
@@ -26,7 +27,11 @@ public final class ScenarioIdentity {
      * fields that default to {@code auto}, so the two are treated as equal.
      */
     public static JsonNode acrossVersions(JsonNode scenario) {
-        return withFormerDefaults(of(scenario));
+        JsonNode identity = withFormerDefaults(of(scenario));
+        // these only describe a preset, in the words of one version
+        return identity instanceof ObjectNode fields
+                ? fields.remove(List.of("presetNotes", "ignoredSettings"))
+                : identity;
     }
 
     /** Normalizes a scenario written by {@code version} for comparison with one written by {@code otherVersion}. */
@@ -63,8 +68,10 @@ public final class ScenarioIdentity {
     public static JsonNode of(JsonNode scenario) {
         JsonNode fields;
         try {
-            fields =
-                    LockstepMapper.json().toTree(ScenarioTree.ofStored(scenario).bind());
+            // parsed from text, because nodes of different integer types are not equal
+            fields = LockstepMapper.json()
+                    .readTree(LockstepMapper.json()
+                            .write(ScenarioTree.ofStored(scenario).bind()));
         } catch (InvalidInputException notLoaded) {
             fields = scenario.deepCopy();
         }

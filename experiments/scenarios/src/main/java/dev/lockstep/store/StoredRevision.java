@@ -6,6 +6,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 
 /**
  * The {@link RuntimeRevision} in stored scenarios. Every capsule and run file stores one. Up to revision 4, only those of
@@ -13,12 +14,31 @@ import dev.lockstep.scenario.Scenario;
  */
 @Internal
 public final class StoredRevision {
-    private static final String FIELD = "runtimeRevision";
+    private static final String FIELD = ScenarioTree.REVISION;
 
     /** The last revision that runs without threads did not store. */
     private static final int LAST_UNSTORED = 4;
 
+    /** The last revision that sweeps, explorations and baselines did not store. */
+    private static final int LAST_IMPLIED = 5;
+
     private StoredRevision() {}
+
+    /** Returns the latest revision of the release that wrote a file which does not state it. */
+    public static int impliedBy(String lockstepVersion) {
+        if (lockstepVersion.matches(".*\\+(5e15499|8bb952b|dc2fe39).*")) {
+            return RuntimeRevision.FIRST;
+        }
+        if (lockstepVersion.contains("+df2b22c")) {
+            return LAST_UNSTORED;
+        }
+        return lockstepVersion.startsWith(LockstepVersion.current()) ? RuntimeRevision.LATEST : LAST_IMPLIED;
+    }
+
+    /** Returns the revision that a stored scenario names, or else the one that its release implies. */
+    public static int of(JsonNode scenario, String lockstepVersion) {
+        return scenario.path(FIELD).asInt(impliedBy(lockstepVersion));
+    }
 
     /** Returns the tree to store for a scenario, with the revision in effect if that is to be pinned. */
     public static JsonNode write(Scenario scenario, boolean isPinned) {

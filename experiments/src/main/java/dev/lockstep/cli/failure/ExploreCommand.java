@@ -201,7 +201,7 @@ public final class ExploreCommand extends Subcommand {
     }
 
     private HuntPlan plan() {
-        Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
+        Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE, out);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
 
         boolean isExhaustive = strategy == StrategyName.EXHAUSTIVE;
@@ -222,7 +222,7 @@ public final class ExploreCommand extends Subcommand {
             distribution.rejectWith("--strategy exhaustive");
         }
         return new HuntPlan(
-                HuntFile.resumedScenario(out, source.scenario()),
+                source.scenario(),
                 source.pins(),
                 strategy != null
                         ? strategy
@@ -240,26 +240,26 @@ public final class ExploreCommand extends Subcommand {
     private record Source(Scenario scenario, Pins pins) {
 
         /** Resolves a protocol name, an experiment name or a file, and applies the overrides. */
-        static Source find(String name, List<String> assignments, boolean isExhaustive) {
+        static Source find(String name, List<String> assignments, boolean isExhaustive, @Nullable Path out) {
             Optional<Protocol<?>> protocol = Protocols.all().stream()
                     .filter(known -> Suggestions.isSameName(known.name(), name))
                     .findFirst();
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
                 String known = protocol.get().name();
                 Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
-                return new Source(ScenarioTree.of(usual).with(assignments).bind(), new Pins(assignments));
+                ScenarioTree tree = HuntFile.resumedTree(out, ScenarioTree.of(usual), assignments);
+                return new Source(tree.with(assignments).bind(), new Pins(assignments));
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {
                 throw ScenarioSource.notFound(
                         name, Protocols.all().stream().map(Protocol::name).toList());
             }
             CatalogEntry entry = ScenarioSource.find(name);
-            Scenario changed = ScenarioSource.changed(entry, assignments);
+            ScenarioTree tree = HuntFile.resumedTree(out, ScenarioSource.tree(entry), assignments);
+            Scenario changed = ScenarioSource.changed(entry, tree, assignments);
 
             boolean isFile = Catalog.named(name).isEmpty();
-            return new Source(
-                    changed,
-                    isFile ? Pins.ofFile(ScenarioSource.tree(entry), changed, assignments) : new Pins(assignments));
+            return new Source(changed, isFile ? Pins.ofFile(tree, changed, assignments) : new Pins(assignments));
         }
     }
 }

@@ -75,6 +75,7 @@ final class ExperimentOutput {
     }
 
     void printNotes(Scenario scenario) {
+        session.runs(scenario);
         if (isSummary) {
             abridged(scenario.notes().stream().map(note -> "note: " + note).toList())
                     .forEach(this::printHeading);

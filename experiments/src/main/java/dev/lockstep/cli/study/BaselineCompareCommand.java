@@ -137,7 +137,9 @@ public final class BaselineCompareCommand extends Subcommand {
 
         private BaselineReport report() {
             return new BaselineReport(
-                    comparison.cases(), baseline.realCases(), baseline.lockstepVersion(), costs.comparison());
+                            comparison.cases(), baseline.realCases(), baseline.lockstepVersion(), costs.comparison())
+                    .acrossRevisions(
+                            baseline.runtimeRevisions(), execution.plan().runtimeRevisions());
         }
 
         @Override
@@ -145,6 +147,7 @@ public final class BaselineCompareCommand extends Subcommand {
             costs.measure(execution.plan(), result);
             Map<String, @Nullable Object> json = new LinkedHashMap<>();
             json.put("baselineVersion", baseline.lockstepVersion());
+            json.put("baselineRuntimeRevisions", baseline.runtimeRevisions());
             json.put("seeds", baseline.seeds());
             json.put("complete", result.isComplete());
             json.put("regression", !isGood());

@@ -185,6 +185,7 @@ final class ScorecardOptions {
             OptionValues.createOutputDirectory(directory);
             session.addReport(directory.resolve("scorecard.html"));
         }
+        plan.contenders().forEach(contender -> session.runs(contender.scenario()));
         session.status(ScorecardReport.heading(plan));
         Recorder recorder = session.startRecording("scorecard", null);
         ScorecardResult result;

@@ -12,6 +12,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.InvalidSweepException;
@@ -156,7 +157,12 @@ public final class SweepCommand extends Subcommand {
             }
             FailedCode.rethrowOutOfMemory(e);
             int exitCode = session.defect(e);
-            String command = CommandLines.run(nameOfScenario, e.cell().assignments(), e.seed());
+            List<String> assignments = new ArrayList<>(e.cell().assignments());
+            if (execution.plan().base().defaultRevision() < RuntimeRevision.LATEST) {
+                assignments.add(
+                        ScenarioTree.REVISION + "=" + e.cell().scenario().effectiveRevision());
+            }
+            String command = CommandLines.run(nameOfScenario, assignments, e.seed());
             session.err().println("to reproduce this run: " + command);
             return exitCode;
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param seeds the seeds of each case, in the syntax of {@link Seeds#parse}
  * @param cases the cases and their results
  * @param costs the CPU cost of simulating the cases; null if it was not measured
+ * @param runtimeRevision internal: the revision of the cases that set none; null in older files
  */
 public record Baseline(
         String format,
@@ -33,7 +35,8 @@ public record Baseline(
         String lockstepVersion,
         String seeds,
         List<BaselineCase> cases,
-        @Nullable Costs costs) {
+        @Nullable Costs costs,
+        @Internal @Nullable Integer runtimeRevision) {
 
     /** Version 2 added costs, and version 3 added metric revisions. */
     private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 3);
@@ -43,6 +46,7 @@ public record Baseline(
      *
      * @throws InvalidInputException if a case does not have one run per seed
      */
+    @Internal
     public Baseline {
         cases = List.copyOf(cases);
         int count = Seeds.parse(seeds).count();
@@ -54,10 +58,38 @@ public record Baseline(
         }
     }
 
+    /** Creates a baseline whose version implies its runtime revision. */
+    public Baseline(
+            String format,
+            int formatVersion,
+            String lockstepVersion,
+            String seeds,
+            List<BaselineCase> cases,
+            @Nullable Costs costs) {
+        this(format, formatVersion, lockstepVersion, seeds, cases, costs, null);
+    }
+
+    /** Returns the runtime revisions with which the cases ran, in ascending order. */
+    @Internal
+    public List<Integer> runtimeRevisions() {
+        int unlessSet = runtimeRevision == null ? StoredRevision.impliedBy(lockstepVersion) : runtimeRevision;
+        return cases.stream()
+                .map(one -> one.scenario().path(ScenarioTree.REVISION).asInt(unlessSet))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Creates a baseline labelled with the current version. */
     static Baseline of(Seeds seeds, List<BaselineCase> cases, @Nullable Costs costs, boolean dependsOnJdk) {
         return new Baseline(
-                FORMAT.name(), FORMAT.version(), Jdk.lockstepVersion(dependsOnJdk), seeds.text(), cases, costs);
+                FORMAT.name(),
+                FORMAT.version(),
+                Jdk.lockstepVersion(dependsOnJdk),
+                seeds.text(),
+                cases,
+                costs,
+                RuntimeRevision.LATEST);
     }
 
     /**

@@ -3,10 +3,10 @@ package dev.lockstep.comparison;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.StoredRevision;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Redaction;
@@ -78,10 +78,10 @@ record StoredSide(Path folder, StoredSweep sweep) {
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
                 .toList();
-        ScenarioTree tree = ScenarioTree.ofStored(sweep.scenario());
+        ScenarioTree tree = sweep.base();
         try {
             tree = tree.with(assignments);
-            return LockstepMapper.json().toTree(tree.bind());
+            return StoredRevision.write(tree.bind(), true);
         } catch (InvalidInputException notLoaded) {
             return tree.toJson();
         }

@@ -1,16 +1,16 @@
 package dev.lockstep.explore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Enums;
 import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.explore.store.Format1Hash;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.DefaultWorkload;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileFormat;
@@ -18,9 +18,9 @@ import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.ProjectPaths;
 import dev.lockstep.store.ScenarioIdentity;
+import dev.lockstep.store.StoredRevision;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
-import dev.lockstep.workload.OpenLoop;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,17 +118,17 @@ public record HuntFile(
      * The identity of an exploration. It is stored by value, so that a later version can fill in the defaults of new
      * fields.
      *
-     * @param scenario the starting scenario, with all fields
+     * @param scenario the starting scenario, with all fields and, except in older files, its runtime revision
      * @param pins the paths of the fields that keep their values in every run
      * @param strategy the name of the strategy
      */
     public record Subject(JsonNode scenario, List<String> pins, String strategy) {
         static Subject of(HuntPlan plan) {
             return new Subject(
-                    LockstepMapper.json().toTree(plan.scenario()),
+                    StoredRevision.write(plan.scenario(), true),
                     plan.pins().assignments().stream()
                             .map(pin -> pin.split("=", 2)[0])
-                            .filter(path -> !path.equals("description"))
+                            .filter(path -> !path.equals("description") && !path.equals(ScenarioTree.REVISION))
                             .distinct()
                             .sorted()
                             .toList(),
@@ -137,9 +138,8 @@ public record HuntFile(
         /** Describes how a later subject differs from this one, or returns empty if they are the same. */
         @Internal
         public Optional<String> changes(String version, Subject now, String versionNow) {
-            List<FieldDifference> fields = new ArrayList<>(FieldDifference.between(
-                    ScenarioIdentity.of(scenario, version, versionNow),
-                    ScenarioIdentity.of(now.scenario, version, versionNow)));
+            List<FieldDifference> fields = new ArrayList<>(
+                    FieldDifference.between(identity(version, versionNow), now.identity(version, versionNow)));
             // overrides pin every option, including options that only one of the two versions has
             boolean isSameVersion = version.equals(versionNow);
             List<String> before = isSameVersion ? pins : pinsKnownTo(now);
@@ -155,8 +155,17 @@ public record HuntFile(
             return Optional.of(abbreviated(changes)).filter(text -> !text.isEmpty());
         }
 
+        /** Omits the revision across versions, because the findings of shards from different releases can be merged. */
+        private JsonNode identity(String version, String otherVersion) {
+            JsonNode identity = ScenarioIdentity.of(scenario, version, otherVersion);
+            return !version.equals(otherVersion) && identity instanceof ObjectNode fields
+                    ? fields.without(ScenarioTree.REVISION)
+                    : identity;
+        }
+
         private List<String> pinsKnownTo(Subject other) {
             return pins.stream()
+                    .filter(pin -> !pin.equals(ScenarioTree.REVISION))
                     .filter(pin -> !hasOption(pin) || other.hasOption(pin))
                     .toList();
         }
@@ -207,24 +216,48 @@ public record HuntFile(
                 .toList();
     }
 
-    /** Returns the scenario with which to resume: an exploration that began with the unadapted default workload keeps it. */
+    /**
+     * Returns the tree with which to resume: an exploration continues with the revision and the defaults with which it began.
+     *
+     * @param assignments the assignments that the caller applies to the result
+     */
     @Internal
-    public static Scenario resumedScenario(@Nullable Path directory, Scenario scenario) {
-        if (directory == null
-                || !DefaultWorkload.isUsedBy(scenario)
-                || scenario.workload().equals(OpenLoop.defaults())) {
-            return scenario;
+    public static ScenarioTree resumedTree(@Nullable Path directory, ScenarioTree tree, List<String> assignments) {
+        String name = tree.with(assignments).toJson().path("name").asText("unnamed");
+        return find(directory, name)
+                .map(stored -> stored.asBegun(tree, assignments))
+                .orElse(tree);
+    }
+
+    private ScenarioTree asBegun(ScenarioTree tree, List<String> assignments) {
+        // A scenario that sets its revision may have begun in any later release, and one of those may have fixed its
+        // workload.
+        return IntStream.rangeClosed(revision(), RuntimeRevision.LATEST)
+                .mapToObj(tree::asOfRelease)
+                .flatMap(candidate -> Stream.of(candidate, candidate.withFixedWorkload()))
+                .filter(candidate -> hasScenario(candidate.with(assignments)))
+                .findFirst()
+                .orElse(tree.asOfRelease(revision()));
+    }
+
+    private boolean hasScenario(ScenarioTree tree) {
+        try {
+            return subject != null
+                    && subject.changes(
+                                    lockstepVersion,
+                                    new Subject(
+                                            StoredRevision.write(tree.bind(), true), subject.pins, subject.strategy),
+                                    LockstepVersion.current())
+                            .isEmpty();
+        } catch (InvalidInputException invalidInThatRelease) {
+            return false;
         }
-        Scenario unadapted = scenario.toBuilder().workload(OpenLoop.defaults()).build();
-        JsonNode identity =
-                ScenarioIdentity.acrossVersions(LockstepMapper.json().toTree(unadapted));
-        for (Path file : list(directory)) {
-            Subject stored = read(file).subject;
-            if (stored == null || identity.equals(ScenarioIdentity.acrossVersions(stored.scenario))) {
-                return unadapted;
-            }
-        }
-        return scenario;
+    }
+
+    /** Returns the runtime revision of the runs. */
+    @Internal
+    public int revision() {
+        return subject == null ? RuntimeRevision.FIRST : StoredRevision.of(subject.scenario, lockstepVersion);
     }
 
     /**
@@ -232,6 +265,13 @@ public record HuntFile(
      * changed.
      */
     public static Optional<StrategyName> storedStrategy(@Nullable Path directory, String scenario) {
+        return find(directory, scenario)
+                // format 1 has no strategy; its default was "mixed"
+                .map(stored -> stored.subject == null ? "mixed" : stored.subject.strategy)
+                .flatMap(HuntFile::strategyNamed);
+    }
+
+    private static Optional<HuntFile> find(@Nullable Path directory, String scenario) {
         if (directory == null) {
             return Optional.empty();
         }
@@ -240,10 +280,7 @@ public record HuntFile(
                         directory.resolve(FileNames.of("hunt-", FileNames.legacy(scenario), ".json")))
                 .filter(Files::exists)
                 .findFirst()
-                .map(HuntFile::read)
-                // format 1 does not store the strategy; its default was "mixed"
-                .map(stored -> stored.subject == null ? "mixed" : stored.subject.strategy)
-                .flatMap(HuntFile::strategyNamed);
+                .map(HuntFile::read);
     }
 
     @Internal
@@ -334,6 +371,10 @@ public record HuntFile(
                     + plan.seeds().text() + ", after " + runs + " runs)");
         }
         String other = "another scenario, --set or --strategy (";
+        Integer requested = plan.scenario().runtimeRevision();
+        if (requested != null && requested != revision()) {
+            return Optional.of(other + "runtimeRevision changed from " + revision() + " to " + requested + ")");
+        }
         if (subject != null) {
             return subject.changes(lockstepVersion, Subject.of(plan), LockstepVersion.current())
                     .map(changes -> other + changes + ")");

@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.preset.AssignedSettings;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Catalog;
@@ -16,6 +17,7 @@ import dev.lockstep.store.ClassHashes;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.ScenarioIdentity;
+import dev.lockstep.store.StoredRevision;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Workload;
 import java.nio.file.Files;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param choice how the cells were selected; null for a full grid that runs all seeds
  * @param shard the shard, such as {@code 2/4}; null for an unsharded sweep
  * @param classes internal: the hashes of the classes under test; null for built-in protocols and in older files
+ * @param runtimeRevision internal: the revision of the cells that set none; null in older files
  */
 public record StoredSweep(
         String format,
@@ -54,7 +57,8 @@ public record StoredSweep(
         JsonNode scenario,
         @Internal @Nullable CellChoice choice,
         @Nullable String shard,
-        @Internal @Nullable Map<String, String> classes) {
+        @Internal @Nullable Map<String, String> classes,
+        @Internal @Nullable Integer runtimeRevision) {
 
     static final FileFormat FORMAT = new FileFormat("lockstep-sweep", 2);
 
@@ -89,7 +93,20 @@ public record StoredSweep(
             JsonNode scenario,
             @Nullable CellChoice choice,
             @Nullable String shard) {
-        this(format, formatVersion, lockstepVersion, complete, cells, runs, seeds, axes, scenario, choice, shard, null);
+        this(
+                format,
+                formatVersion,
+                lockstepVersion,
+                complete,
+                cells,
+                runs,
+                seeds,
+                axes,
+                scenario,
+                choice,
+                shard,
+                null,
+                null);
     }
 
     /**
@@ -165,7 +182,8 @@ public record StoredSweep(
                 baseOf(plan, (ObjectNode) base),
                 choice,
                 shard,
-                ClassHashes.of(plan.cells().stream().map(Cell::scenario).toList()));
+                ClassHashes.of(plan.cells().stream().map(Cell::scenario).toList()),
+                plan.base().defaultRevision());
     }
 
     /** Returns the base scenario, with {@code auto} as its workload if a cell has adapted the default. */
@@ -187,18 +205,42 @@ public record StoredSweep(
         return scenario.path(WORKLOAD).asText().equals(UnsetFields.AUTO);
     }
 
-    /** Returns the base scenario with which to resume the sweep in a directory, whose default workload must not change. */
+    /** Returns the base scenario with which to resume the sweep in a directory, whose revision and defaults must not change. */
     @Internal
     public static ScenarioTree resumedBase(Path directory, ScenarioTree requested) {
-        return Files.exists(directory.resolve(SweepFolder.SWEEP_JSON))
-                        && !read(directory).adaptsWorkload()
-                ? requested.withFixedWorkload()
-                : requested;
+        if (!Files.exists(directory.resolve(SweepFolder.SWEEP_JSON))) {
+            return requested;
+        }
+        StoredSweep stored = read(directory);
+        ScenarioTree base = requested.asOfRelease(stored.defaultRevision());
+        return stored.adaptsWorkload() ? base : base.withFixedWorkload();
+    }
+
+    /** Returns the stored base scenario, as the release that began the sweep interpreted it. */
+    @Internal
+    public ScenarioTree base() {
+        return ScenarioTree.ofStored(scenario).asOfRelease(defaultRevision());
+    }
+
+    private int defaultRevision() {
+        return runtimeRevision == null ? StoredRevision.impliedBy(lockstepVersion) : runtimeRevision;
     }
 
     StoredSweep with(String version, boolean isComplete) {
         return new StoredSweep(
-                format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard, classes);
+                format,
+                formatVersion,
+                version,
+                isComplete,
+                cells,
+                runs,
+                seeds,
+                axes,
+                scenario,
+                choice,
+                shard,
+                classes,
+                version.equals(lockstepVersion) ? runtimeRevision : Integer.valueOf(defaultRevision()));
     }
 
     List<String> changesTo(StoredSweep requested) {
@@ -209,25 +251,36 @@ public record StoredSweep(
     ObjectNode identityAgainst(StoredSweep other) {
         ObjectNode fields = (ObjectNode)
                 LockstepMapper.json().readTree(LockstepMapper.json().write(this));
-        fields.remove(List.of("formatVersion", "lockstepVersion", "complete"));
+        fields.remove(List.of("formatVersion", "lockstepVersion", "complete", ScenarioTree.REVISION));
         if (classes == null || other.classes == null) {
             fields.remove("classes");
         }
-        fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
+        if (lockstepVersion.equals(other.lockstepVersion)) {
+            fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
+        }
         // earlier releases stored the values of ignored settings
         fields.set("axes", LockstepMapper.json().toTree(Redaction.ofAxes(axes)));
         if (choice != null) {
             fields.set("choice", LockstepMapper.json().toTree(Redaction.ofChoice(choice)));
         }
         JsonNode base = Presets.redacted(fields.path("scenario"), presetName(scenario, axes));
+        if (base instanceof ObjectNode written && !StoredRevision.isIn(written)) {
+            // Naming the revision that applied anyway is no change. If neither names one, the rows decide.
+            written.put(
+                    ScenarioTree.REVISION,
+                    StoredRevision.isIn(other.scenario)
+                            ? defaultRevision()
+                            : Math.min(defaultRevision(), other.defaultRevision()));
+        }
         return fields.set("scenario", ScenarioIdentity.of(base, lockstepVersion, other.lockstepVersion));
     }
 
     @Internal
     public StoredSweep {
         axes = List.copyOf(axes);
-        // release df2b22c had the current default, but did not store it
-        if (lockstepVersion.equals(LockstepVersion.current()) || lockstepVersion.contains("+df2b22c")) {
+        // the current default came with revision 2, but was not stored at first
+        if ((runtimeRevision == null ? StoredRevision.impliedBy(lockstepVersion) : runtimeRevision)
+                > RuntimeRevision.FIRST) {
             scenario = ScenarioTree.withExplicitRouting(scenario);
         }
     }
@@ -260,8 +313,7 @@ public record StoredSweep(
      *     unavailable
      */
     SweepPlan wholePlan(Path directory) {
-        Sweep sweep =
-                Sweep.of(ScenarioTree.ofStored(scenario).readFrom(directory)).seeds(Seeds.parse(seeds));
+        Sweep sweep = Sweep.of(base().readFrom(directory)).seeds(Seeds.parse(seeds));
         if (choice == null || choice.parameters().isEmpty()) {
             axes.forEach(sweep::axis);
         }

@@ -73,10 +73,17 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         this.directory = directory;
 
         this.codec = new RunCodec(plan);
-        stored = Files.exists(directory.resolve(SWEEP_JSON)) ? StoredSweep.read(directory) : StoredSweep.of(plan);
-        writePlan(false);
+        boolean isResumed = Files.exists(directory.resolve(SWEEP_JSON));
+        stored = isResumed ? StoredSweep.read(directory) : StoredSweep.of(plan);
+        if (!isResumed) {
+            writePlan(false);
+        }
         Path objectsFile = directory.resolve(RUNS_JSONL);
         storedObjects = LineFiles.truncate(objectsFile, plan.runs());
+        // otherwise the file stays as it is, so that its own release can still resume it if the rows are rejected
+        if (stored.complete() && storedObjects < plan.runs()) {
+            writePlan(false);
+        }
         storedRuns = rowsOf(directory.resolve(RUNS_CSV));
         storedTimings = rowsOf(directory.resolve(TIMING_CSV));
         objects = Files.exists(objectsFile) ? RowFile.append(objectsFile) : RowFile.create(objectsFile);
@@ -115,7 +122,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     }
 
     /**
-     * Resumes the interrupted sweep in a directory, or starts the sweep if the directory has none.
+     * Resumes the interrupted sweep in a directory, or starts the sweep if the directory has none. The remaining runs use
+     * the runtime revision of the plan, so set it in the scenario to continue the sweep of an earlier release.
      *
      * @throws InvalidInputException if the directory is in use or contains a different sweep; the message lists the
      *     differences

@@ -1,6 +1,7 @@
 package dev.lockstep.data;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -11,34 +12,45 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Serializes as the object of a record with more fields at its end. Unlike adding the field to a tree, this does not
- * copy the record, which for a large cluster has millions of values.
+ * Serializes as the object of a value with more fields at its end, except those that it has already. Unlike adding the fields
+ * to a tree, this does not copy the value, which for a large cluster has millions of numbers.
  */
 @Internal
 public final class ExtendedObject extends JsonSerializable.Base {
-
-    private final Record record;
+    private final Object value;
     private final Map<String, Object> fields;
 
-    /** The record must serialize as an object that has no such field. */
-    public ExtendedObject(Record record, String field, Object value) {
-        this(record, Map.of(field, value));
+    public ExtendedObject(Object value, String field, Object added) {
+        this(value, Map.of(field, added));
     }
 
-    /** The record must serialize as an object that has none of these fields. */
-    public ExtendedObject(Record record, Map<String, Object> fields) {
-        this.record = record;
+    public ExtendedObject(Object value, Map<String, Object> fields) {
+        this.value = value;
         this.fields = new LinkedHashMap<>(fields);
     }
 
     @Override
     public void serialize(JsonGenerator generator, SerializerProvider provider) throws IOException {
         int depth = generator.getOutputContext().getNestingDepth() + 1;
-        provider.defaultSerializeValue(record, new JsonGeneratorDelegate(generator, false) {
+        Map<String, Object> missing = new LinkedHashMap<>(fields);
+        provider.defaultSerializeValue(value, new JsonGeneratorDelegate(generator, false) {
+            @Override
+            public void writeFieldName(String name) throws IOException {
+                if (generator.getOutputContext().getNestingDepth() == depth) {
+                    missing.remove(name);
+                }
+                generator.writeFieldName(name);
+            }
+
+            @Override
+            public void writeFieldName(SerializableString name) throws IOException {
+                writeFieldName(name.getValue());
+            }
+
             @Override
             public void writeEndObject() throws IOException {
                 if (generator.getOutputContext().getNestingDepth() == depth) {
-                    for (Map.Entry<String, Object> field : fields.entrySet()) {
+                    for (Map.Entry<String, Object> field : missing.entrySet()) {
                         provider.defaultSerializeField(field.getKey(), field.getValue(), generator);
                     }
                 }

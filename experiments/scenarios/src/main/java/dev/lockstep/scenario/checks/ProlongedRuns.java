@@ -12,6 +12,7 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.CheckStatus;
@@ -57,6 +58,10 @@ public final class ProlongedRuns {
     /** The outcome of a longer run. */
     public record Attempt(Duration duration, @Nullable InvariantViolation violation, boolean isTooShort) {
 
+        public boolean hasNoStall() {
+            return violation == null && !isTooShort;
+        }
+
         /** Returns whether it failed for lack of service. Final reads that passed before may only have met a longer backlog. */
         public boolean confirmsStall(CheckLedger original) {
             boolean wasRead = original.checks().stream()
@@ -86,6 +91,23 @@ public final class ProlongedRuns {
                                     .rule("stall-persists")
                                     .nodes(Ints.toArray(found.facts().nodes())));
         }
+    }
+
+    /**
+     * In older revisions, an open loop above the capacity makes the clients of a correct server time out for ever. Returns such a
+     * scenario with the revision that corrects them: a stall is the server's only if that run has one too.
+     */
+    public static Optional<Scenario> withoutClientCollapse(Scenario scenario) {
+        RuntimeFeature correction = RuntimeFeature.TIMEOUT_AFTER_QUEUEING;
+        boolean mayCollapse = !correction.isIn(scenario.effectiveRevision())
+                && scenario.workload().isOpen()
+                && scenario.deployment().capabilities().hasProcesses();
+        return mayCollapse
+                ? Optional.of(scenario.toBuilder()
+                        .workload(scenario.workload())
+                        .runtimeRevision(correction.firstRevision())
+                        .unvalidated())
+                : Optional.empty();
     }
 
     /** Repeats a run that has ended in a stall, and ends the faults that excuse it, until it is decided. */

@@ -260,6 +260,11 @@ public final class SimulatedRun {
                 || !checks().needsLongerRun(scenario().duration())) {
             return ending;
         }
+        if (ProlongedRuns.withoutClientCollapse(scenario())
+                .filter(fixed -> attempt(fixed, progress).hasNoStall())
+                .isPresent()) {
+            return ending;
+        }
         FaultPlan faults = components().plan().faults();
         ProlongedRuns.Attempt last = ProlongedRuns.prolong(scenario(), faults, longer -> attempt(longer, progress));
         InvariantViolation stall = last.asStall(scenario(), faults).orElse(null);

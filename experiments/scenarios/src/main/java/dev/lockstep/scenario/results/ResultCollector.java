@@ -103,6 +103,7 @@ public final class ResultCollector {
         RunResultBuilder result = new RunResultBuilder();
         result.scenario = scenario.name();
         result.seed = seed;
+        result.runtimeRevision = scenario.effectiveRevision();
         result.fingerprint = HexFormat.of().toHexDigits(simulation.fingerprint());
         result.events = simulation.events();
         result.stopped = stopped;

@@ -98,6 +98,9 @@ public final class RunResultBuilder {
     @Nullable
     List<String> nodeNames;
 
+    @Nullable
+    Integer runtimeRevision;
+
     RunResultBuilder() {}
 
     /** Implements {@link RealResult#asRunResult}. */
@@ -189,6 +192,7 @@ public final class RunResultBuilder {
                 decisions,
                 machines,
                 clusterOverTime,
-                nodeNames);
+                nodeNames,
+                runtimeRevision);
     }
 }

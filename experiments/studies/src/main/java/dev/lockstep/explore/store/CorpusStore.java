@@ -82,8 +82,12 @@ public final class CorpusStore {
                 Scenario scenario = ScenarioTree.ofStored(stored.scenario).bind();
                 // a failure that was known then must not be hidden now, nor the reverse
                 Checks checks = scenario.checks().withKnownOf(plan.scenario().checks());
-                PlannedRun run =
-                        new PlannedRun(scenario.toBuilder().checks(checks).build(), stored.seed);
+                PlannedRun run = new PlannedRun(
+                        scenario.toBuilder()
+                                .checks(checks)
+                                .runtimeRevision(plan.scenario().runtimeRevision())
+                                .build(),
+                        stored.seed);
                 requireApplies(run, plan);
                 store.files.put(run, file);
             } catch (IllegalArgumentException e) {

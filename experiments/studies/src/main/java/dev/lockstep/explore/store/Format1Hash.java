@@ -62,7 +62,11 @@ public final class Format1Hash {
     }
 
     public boolean matches(Set<String> descriptions) {
-        List<Scenario> forms = List.of(plan.scenario(), StartingPoint.asFormerlyBuilt(plan.scenario(), plan.pins()));
+        Scenario unpinned = plan.scenario().toBuilder()
+                .workload(plan.scenario().workload())
+                .runtimeRevision(null)
+                .unvalidated();
+        List<Scenario> forms = List.of(unpinned, StartingPoint.asFormerlyBuilt(unpinned, plan.pins()));
         if (forms.stream().anyMatch(form -> stored.equals(of(plan, form)))) {
             return true;
         }
