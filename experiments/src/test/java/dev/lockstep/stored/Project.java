@@ -19,7 +19,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Assumptions;
 
 /** A user's directory that can move. It is never the working directory. */
-final class Project {
+public final class Project {
 
     static final Path SOURCES = Path.of("src/test/resources/dev/lockstep/stored");
 
@@ -87,7 +87,7 @@ final class Project {
     }
 
     /** Compiles a server that loses its data in a restart, unless its property {@code fixed} is set. */
-    static void compileServer(Path directory, UnaryOperator<String> edit) throws IOException {
+    public static void compileServer(Path directory, UnaryOperator<String> edit) throws IOException {
         compile(directory, edit, SOURCES.resolve("Server.java"), SOURCES.resolve("Client.java"));
     }
 

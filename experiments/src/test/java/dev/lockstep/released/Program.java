@@ -1,0 +1,73 @@
+package dev.lockstep.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The command line of one build of Lockstep, in a JVM of its own that executes one command after another. */
+final class Program implements AutoCloseable {
+    private static final Path LOOP = Path.of("src/test/java/dev/lockstep/released/CommandLoop.java");
+
+    private static final int HUNG_MINUTES = 5;
+
+    private final Process process;
+    private final Path out;
+    private final Path err;
+
+    record Outcome(int exitCode, String out, String err) {
+        /** Returns whether the command accepted its input and reached a verdict. */
+        boolean hasVerdict() {
+            return exitCode <= 1;
+        }
+
+        JsonNode json() {
+            return LockstepMapper.json().readTree(out);
+        }
+    }
+
+    Program(String classPath, Path directory) throws IOException {
+        out = Files.createTempFile(directory, "out", ".txt");
+        err = Files.createTempFile(directory, "err", ".txt");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:ReservedCodeCacheSize=240m",
+                        "-cp",
+                        classPath,
+                        LOOP.toAbsolutePath().toString(),
+                        out.toString(),
+                        err.toString())
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().put("LOCKSTEP_HISTORY", "none");
+        process = builder.start();
+    }
+
+    /** Executes a command whose arguments contain no spaces. */
+    Outcome execute(String command) throws IOException {
+        Writer commands = process.outputWriter(UTF_8);
+        commands.write(command + "\n");
+        commands.flush();
+        CompletableFuture<Void> timeout = CompletableFuture.runAsync(
+                process::destroyForcibly, CompletableFuture.delayedExecutor(HUNG_MINUTES, TimeUnit.MINUTES));
+        String exitCode = process.inputReader(UTF_8).readLine();
+        timeout.cancel(false);
+        if (exitCode == null) {
+            throw new IOException("the JVM ended or hung during: " + command + "\n" + Files.readString(err));
+        }
+        return new Outcome(Integer.parseInt(exitCode), Files.readString(out), Files.readString(err));
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,257 @@
+package dev.lockstep.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.explore.HuntFile;
+import dev.lockstep.released.Program.Outcome;
+import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.shrink.LastingReplay;
+import dev.lockstep.stored.Project;
+import dev.lockstep.sweep.StoredRun;
+import dev.lockstep.sweep.StoredSweep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Gives generated scenarios to an earlier release and to this code, which must agree if it uses that release's revision. */
+@Tag("slow")
+@Tag("full")
+@Tag("releases")
+@EnabledIfSystemProperty(named = "releases", matches = ".+", disabledReason = ".ci/run releases builds them")
+@ParameterizedClass
+@CsvSource({"df2b22c, 1, 4", "72a7814, 5, 5"})
+class ReleaseOracleTest {
+    private static final String REVISION = "runtimeRevision";
+    private static final int RECORDED_RUNS = 40;
+
+    private final String commit;
+    private final int firstRevision;
+    private final int latestRevision;
+
+    @TempDir
+    private Path directory;
+
+    private Program release;
+    private Program current;
+
+    /** The release introduced the revisions from the first to the latest. */
+    ReleaseOracleTest(String commit, int firstRevision, int latestRevision) {
+        this.commit = commit;
+        this.firstRevision = firstRevision;
+        this.latestRevision = latestRevision;
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
+        Project.compileServer(directory, source -> source);
+        release = new Program(Files.readString(classPath).strip(), directory);
+        current = new Program(System.getProperty("java.class.path"), directory);
+    }
+
+    @AfterEach
+    void stop() {
+        release.close();
+        current.close();
+    }
+
+    @Test
+    void aScenarioWithARevisionGivesTheRunOfItsRelease() throws IOException {
+        List<String> sample = new ArrayList<>();
+        forScenarios(500, (scenario, seed) -> {
+            int older = (int) (seed / 2 % (latestRevision - firstRevision + 1));
+            save(scenario.put(REVISION, latestRevision - (seed % 2 == 0 ? older : 0)));
+            String command = "run s.yaml --json --parallel 1 --seed " + seed;
+            Outcome before = release.execute(command);
+            if (!before.hasVerdict()) {
+                return false;
+            }
+            if (sample.size() < RECORDED_RUNS && !scenario.path("options").has("jars")) {
+                sample.add(seed + " " + before.json().path("fingerprint").asText() + " " + before.exitCode() + " "
+                        + scenario);
+            }
+            assertSameRun(before, current.execute(command));
+            return true;
+        });
+        Files.write(Path.of("target", "runs-" + commit + ".txt"), sample);
+    }
+
+    @Test
+    void aBuiltInScenarioWithARevisionGivesTheRunOfItsRelease() throws IOException {
+        for (String name : List.of(
+                "raft-across-regions",
+                "raft-under-faults",
+                "raft-everything",
+                "raft-machines",
+                "raft-untuned",
+                "pbft-across-regions",
+                "pbft-normal",
+                "pbft-under-faults",
+                "pbft-byzantine",
+                "gossip-swim-under-faults",
+                "gossip-anti-entropy-under-faults")) {
+            String command = "sweep " + name + " --seeds 1 --json --set eventLimit=200000 --set runtimeRevision="
+                    + latestRevision;
+            assertSameRun(release.execute(command), current.execute(command));
+        }
+    }
+
+    @Test
+    void anInterruptedSweepResumesWithTheRunsOfItsRelease() throws IOException {
+        forScenarios(40, (scenario, seed) -> {
+            save(sometimesOlder(scenario, seed));
+            Path out = directory.resolve("sweep-" + seed);
+            String command =
+                    "sweep s.yaml --set shuffleTies=false,true --seeds 1..2 --parallel 1 --resume --out sweep-" + seed;
+            Outcome before = release.execute(command);
+            if (!before.hasVerdict()) {
+                return false;
+            }
+            List<String> expected = fingerprints(out);
+            // the second interruption is of a directory that this code has written to
+            for (int rows : new int[] {(int) (seed % 3), 3}) {
+                interrupt(out, rows);
+                Outcome now = current.execute(command);
+                assertThat(now.exitCode()).as(now.err()).isEqualTo(before.exitCode());
+                assertThat(fingerprints(out)).isEqualTo(expected);
+            }
+            return true;
+        });
+    }
+
+    @Test
+    void anExplorationResumesWithTheRevisionOfItsRelease() throws IOException {
+        forScenarios(20, (scenario, seed) -> {
+            save(sometimesOlder(scenario, seed));
+            String command = "explore s.yaml --jobs 1 --cover none --out hunt-" + seed + " --seeds 1..";
+            // the runs of an exploration are long, and would take minutes in the largest clusters
+            if (scenario.path("nodes").asInt() > 20
+                    || !release.execute(command + 1).hasVerdict()) {
+                return false;
+            }
+            for (int runs = 2; runs <= 3; runs++) {
+                Outcome now = current.execute(command + runs);
+                assertThat(now.hasVerdict()).as(now.err()).isTrue();
+                HuntFile file = HuntFile.read(
+                        HuntFile.list(directory.resolve("hunt-" + seed)).get(0));
+                assertThat(file.runs()).isEqualTo(runs);
+                assertThat(file.revision()).isEqualTo(scenario.path(REVISION).asInt(latestRevision));
+            }
+            return true;
+        });
+    }
+
+    @Test
+    void aCapsuleReplays() throws IOException {
+        forScenarios(60, (scenario, seed) -> {
+            save(sometimesOlder(scenario, seed).put("eventLimit", 3000));
+            if (release.execute("run s.yaml --json --seed " + seed).exitCode() != 1) {
+                return false;
+            }
+            String command = "replay capsule-generated-seed-" + seed + ".json --json";
+            Outcome now = current.execute(command);
+            assertThat(now.exitCode()).as(now.err()).isOne();
+            assertThat(now.json().path("reproducedBy").asText())
+                    .as(now.out())
+                    .isEqualTo(LastingReplay.Outcome.EXACT.words());
+            return true;
+        });
+    }
+
+    private interface Comparison {
+        /** Returns false if the scenario does not count, as when the release rejects it. */
+        boolean applies(ObjectNode scenario, long seed) throws IOException;
+    }
+
+    private void forScenarios(int fullSample, Comparison comparison) throws IOException {
+        int wanted = SampleSize.scaled(fullSample);
+        int compared = 0;
+        List<Long> differences = new ArrayList<>();
+        for (long seed = SampleSize.firstSeed(); compared < wanted; seed++) {
+            assertThat(seed - SampleSize.firstSeed())
+                    .as("scenarios generated for %d comparisons", compared)
+                    .isLessThan(10L * wanted);
+            ObjectNode scenario = SparseScenarios.generate(seed);
+            try {
+                compared += comparison.applies(scenario, seed) ? 1 : 0;
+            } catch (AssertionError difference) {
+                compared++;
+                differences.add(seed);
+                System.out.println(commit + " seed " + seed + " " + scenario + "\n  "
+                        + String.valueOf(difference.getMessage()).replaceAll("\\s+", " "));
+            }
+        }
+        assertThat(differences)
+                .as("the seeds, among %d, that differ from %s as printed above", compared, commit)
+                .isEmpty();
+    }
+
+    /** A release may have run an older revision differently from the one that introduced it, and its files must still work. */
+    private ObjectNode sometimesOlder(ObjectNode scenario, long seed) {
+        return seed % 2 == 0 ? scenario.put(REVISION, latestRevision - 1) : scenario;
+    }
+
+    private void save(JsonNode scenario) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), scenario.toString());
+    }
+
+    private static void assertSameRun(Outcome before, Outcome now) {
+        assertThat(now.hasVerdict()).as(now.err()).isTrue();
+        JsonNode expected = before.json();
+        JsonNode actual = now.json();
+        assertThat(now.exitCode())
+                .as("exit code: %s, now %s", expected.at("/violations/0/message"), actual.at("/violations/0/message"))
+                .isEqualTo(before.exitCode());
+        assertThat(actual.path("fingerprint").asText())
+                .isNotEmpty()
+                .isEqualTo(expected.path("fingerprint").asText());
+        if (before.exitCode() == 1 && expected.get("verdicts") instanceof ObjectNode verdicts) {
+            // its only key is the check that found the failure first
+            verdicts.removeAll();
+        }
+        assertThat(Sets.difference(fieldNames(expected, ""), fieldNames(actual, "")))
+                .as("missing fields")
+                .isEmpty();
+    }
+
+    private static Set<String> fieldNames(JsonNode node, String path) {
+        Set<String> names = new TreeSet<>(List.of(path));
+        if (node.isArray()) {
+            node.forEach(element -> names.addAll(fieldNames(element, path)));
+        }
+        node.properties().forEach(field -> names.addAll(fieldNames(field.getValue(), path + "/" + field.getKey())));
+        return names;
+    }
+
+    private static List<String> fingerprints(Path sweep) {
+        return StoredSweep.read(sweep).readRuns(sweep).stream()
+                .map(StoredRun::fingerprint)
+                .toList();
+    }
+
+    private static void interrupt(Path sweep, int rows) throws IOException {
+        Files.write(
+                sweep.resolve("runs.jsonl"),
+                Files.readAllLines(sweep.resolve("runs.jsonl")).subList(0, rows));
+        Files.delete(sweep.resolve("cells.csv"));
+        Path plan = sweep.resolve("sweep.json");
+        ObjectNode fields = (ObjectNode) LockstepMapper.json().readTree(Files.readString(plan));
+        Files.writeString(plan, fields.put("complete", false).toString());
+    }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.released;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.TextFiles;
+import java.util.SplittableRandom;
+
+/**
+ * Generates scenario files as users write them, with most fields omitted. It does not use the code under test to validate them,
+ * because that would hide a file that a release accepted and this code rejects.
+ */
+final class SparseScenarios {
+    private static final JsonNode FRAGMENTS =
+            LockstepMapper.yaml().readTree(TextFiles.read("fragments", "src/test/resources/released/fragments.yaml"));
+    private static final String VARIANTS = "oneOf";
+    private static final double PART_PROBABILITY = 0.6;
+    private static final int MAX_FAULTS = 3;
+
+    private SparseScenarios() {}
+
+    static ObjectNode generate(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        ObjectNode system = pick(FRAGMENTS.path("systems"), random);
+        JsonNode variants = system.remove(VARIANTS);
+        ObjectNode scenario = system.objectNode().put("name", "generated").put("duration", "6s");
+        for (JsonNode alternatives : FRAGMENTS.path("parts")) {
+            if (random.nextDouble() < PART_PROBABILITY) {
+                merge(scenario, pick(alternatives, random));
+            }
+        }
+        merge(scenario, system);
+        for (int round = 0; round < 2; round++) {
+            if (random.nextDouble() < PART_PROBABILITY) {
+                merge(scenario, pick(variants, random));
+            }
+        }
+        for (int left = random.nextInt(MAX_FAULTS + 1); left > 0; left--) {
+            scenario.withArrayProperty("faults").add(pick(FRAGMENTS.path("faults"), random));
+        }
+        return scenario;
+    }
+
+    private static ObjectNode pick(JsonNode alternatives, SplittableRandom random) {
+        return alternatives.get(random.nextInt(alternatives.size())).deepCopy();
+    }
+
+    private static void merge(ObjectNode base, ObjectNode part) {
+        part.properties().forEach(field -> {
+            if (base.get(field.getKey()) instanceof ObjectNode before && field.getValue() instanceof ObjectNode after) {
+                merge(before, after);
+            } else {
+                base.set(field.getKey(), field.getValue());
+            }
+        });
+    }
+}

@@ -1,0 +1,148 @@
+# The parts from which SparseScenarios assembles scenario files. Each sets few fields, so that defaults decide the rest.
+# A scenario is one entry of `systems`, merged with at most one entry of each list in `parts`, and some `faults`.
+# `oneOf` holds parts that fit only that system. A release rejects what it does not know, so new fields belong here too.
+systems:
+  - protocol: raft
+    oneOf: &raft
+      - {options: {elections: {preVote: false, checkQuorum: false}}}
+      - {options: {elections: {adaptive: {enabled: true}}}}
+      - {options: {reads: {mode: LEASE}}}
+      - {options: {reads: {mode: FOLLOWER_READ_INDEX}}}
+      - {options: {requests: {forwarding: true, timeout: 1s}}}
+      - {options: {giveUpAfter: 800ms}}
+      - {options: {quiescence: {enabled: true}}}
+      - {options: {snapshots: {everyEntries: 20, trailingEntries: 2, chunkBytes: 1000}}}
+      - {options: {replication: {batchDelay: 2ms}}}
+      - {options: {witnesses: [2]}}
+      - {preload: {size: 3MB}}
+      - {randomAdministration: {until: 4s, actions: 3}}
+      - {administration: [{at: 3s, action: {transferLeadership: {to: 1}}}, {at: 4s, action: {removeServer: {server: 2}}}]}
+      - {options: {membership: {initialServers: 2}}, administration: [{at: 3s, action: {addServer: {server: 2}}}]}
+      - {overrides: [{nodes: [0, 1], from: 2s, options: {heartbeatInterval: 50ms}}]}
+      - {controllers: [tuning: {}], duration: 20s}
+      - {controllers: [adaptiveLoad: {}]}
+      - {nodes: 12, groups: 4, clients: 4, machines: {count: 4}, controllers: [leaderBalancing: {}], duration: 15s}
+  - {protocol: raft, oneOf: *raft}
+  - {protocol: raft, oneOf: *raft}
+  - {preset: etcd, oneOf: *raft}
+  - preset: etcd-3.4
+    oneOf: &etcd
+      - {rtt: 80ms}
+      - {rtt: 30ms, network: {loss: 0.02}}
+      - {settings: {heartbeat-interval: 50, election-timeout: 500}}
+      - {settings: {pre-vote: false, snapshot-count: 30, data-dir: data}}
+      - {settings: {ETCD_ELECTION_TIMEOUT: 700, strict-reconfig-check: false}}
+      - {settings: {max-request-bytes: 64, quota-backend-bytes: 5000}}
+      - {settings: {quota-backend-bytes: "${QUOTA}", max-learners: 0}}
+      - {settings: {initial-cluster: "a=http://a:2380,b=http://b:2380,c=http://c:2380", initial-cluster-state: existing}}
+      - {overrides: [{nodes: [1], settings: {election-timeout: 2000, quota-backend-bytes: 9000}}]}
+      - {workload: {openLoop: {rate: 2, operations: {valueSize: 2MB}}}}
+      - {administration: [{at: 3s, action: {removeServer: {server: 2}}}]}
+  - {preset: etcd-3.5, oneOf: *etcd}
+  - {preset: etcd-3.6, oneOf: *etcd}
+  - protocol: pbft
+    oneOf: &pbft
+      - {options: {optimizations: {readOnly: true}}}
+      - {preload: {records: 200}}
+      - {faults: [byzantine: {node: 0, at: 2s, behaviour: equivocate}]}
+      - {faults: [byzantine: {node: 1, at: 2s, lasts: 2s, behaviour: silent}]}
+      - {faults: [byzantine: {node: 0, at: 2s, behaviour: mutate}]}
+      - {faults: [byzantine: {node: 0, at: 2s, behaviour: twins}]}
+      - {nodes: 130, groups: 1, duration: 1010ms}
+  - {protocol: pbft, oneOf: *pbft}
+  - preset: memberlist-lan
+    oneOf: &memberlist
+      - {nodes: 40}
+      - {rtt: 60ms}
+      - {settings: {PushPullInterval: 1s, EnableCompression: false}}
+      - {settings: {gossip_lan: {gossip_nodes: 2, probe_interval: 2s}}}
+      - {settings: {DisableTcpPings: true, SuspicionMult: 2}}
+  - {preset: memberlist-wan, oneOf: *memberlist}
+  - protocol: swim
+    oneOf:
+      - {nodes: 30}
+      - {options: {extensions: {userEvents: {enabled: true}}}}
+      - {options: {initialMembers: 2}, administration: [{at: 1s, action: {join: {node: 2, contact: 0}}}]}
+  - {protocol: gossip, oneOf: &sizes [{nodes: 16}, {nodes: 152, duration: 1200ms}]}
+  - {protocol: rumor, oneOf: *sizes}
+  - {protocol: anti-entropy, oneOf: *sizes}
+  - {protocol: broadcast, oneOf: *sizes}
+  - {protocol: queue, oneOf: [{options: {capacity: 10, serviceTime: 5ms}}]}
+  - protocol: server
+    nodes: 1
+    options: {jars: [classes], mainClass: Server, arguments: [7000], client: {className: Client, settings: {port: 7000}}}
+    oneOf: [{options: {properties: {fixed: "true"}}}, {overrides: [{nodes: [0], from: 2s, options: {properties: {fixed: "true"}}}]}]
+parts:
+  - - {nodes: 3}
+    - {nodes: 4, clients: 1}
+    - {nodes: 7, clients: 10}
+    - {clients: 0}
+    - {nodes: 8, groups: 2, clients: 4}
+    - {nodes: 12, groups: 3, clients: 3, machines: {count: 5}}
+    - {nodes: 8, groups: 2, clients: 2, routing: KEY}
+    - {nodes: 6, logicalProcesses: 2}
+  - - {workload: {openLoop: {rate: 40}}}
+    - {workload: {openLoop: {rate: 30, stop: 4s, operations: {readShare: 0, valueSize: 20kB}}}}
+    - {workload: {openLoop: {rate: 60, arrivals: CONSTANT, operations: {keys: {count: 20, choice: ZIPFIAN}}}}}
+    - {workload: {openLoop: {rate: 50, operations: {keys: {choice: HOTSPOT}, writes: {append: 1, compareAndSet: 1, delete: 1}}}}}
+    - {workload: {openLoop: {rate: {spike: {base: 10, peak: 400, at: 2s, lasts: 1s}}}}}
+    - {workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}}}}
+    - {workload: {openLoop: {start: 4500ms}}}
+    - {workload: {closedLoop: {thinkTime: 50ms}}}
+    - {workload: {closedLoop: {start: 0s, outstanding: 2, thinkTime: 200ms}}}
+    - {workload: {renewals: {period: 500ms, timeout: 1s}}}
+    - {workload: {phases: [openLoop: {rate: 20, stop: 3s}, closedLoop: {start: 3s, thinkTime: 100ms}]}}
+  - - {network: {topology: {mesh: {delay: 20ms}}}}
+    - {network: {topology: {mesh: {delay: {logNormal: {median: 2ms, p90: 9ms}}}}}}
+    - {network: {topology: {regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}}}}
+    - {network: {topology: {regions: {names: [us-east-1, us-west-2], clients: [us-west-2]}}}}
+  - - {network: {loss: 0.01}}
+    - {network: {burstLoss: {}}}
+    - {network: {jitter: {}}}
+    - {network: {bandwidth: {}}}
+    - {network: {bandwidth: {rate: 10Mbps}}}
+    - {network: {congestionControl: CUBIC, loss: 0.005}}
+    - {network: {ordering: DATAGRAM, duplication: {probability: 0.05}, reordering: {probability: 0.05}, corruption: 0.01}}
+  - - {disk: {fsync: 5ms}}
+    - {costs: {receiveMessage: 200us}}
+    - {shuffleTies: true}
+    - {pauses: {every: 2s, lasts: 100ms}}
+    - {process: {cores: 2}}
+    - {overrides: [{nodes: [0], disk: {fsync: 10ms}}]}
+    - {randomFaults: {from: 1s, healAt: 4s}}
+    - {randomFaults: {from: 2s, healAt: 5s, lasts: 300ms}}
+    - {checks: {linearizability: true, recovery: 3s}}
+    - {checks: {watchdog: 3s}, deadline: 100ms}
+    - {eventLimit: 5000}
+faults:
+  - crash: {node: leader, at: 3s}
+  - crash: {node: follower, at: 2s, restartAfter: 1s, disk: WIPE}
+  - crash: {node: 0, at: 2500ms, restartAfter: 500ms, disk: TORN_TAIL}
+  - crash: {node: [0, 1], at: 3s, lasts: 1s, disk: LOSE_UNSYNCED}
+  - kill: {node: any, at: 2s, lasts: 200ms, every: 1s, times: 2}
+  - kill: {machine: 1, at: 2s, lasts: 1s}
+  - stop: {node: leader, at: 3s, restartAfter: 1s}
+  - rollingRestart: {at: 2s}
+  - rollingRestart: {at: 2s, downtime: 100ms, gap: 200ms}
+  - reboot: {node: 0, at: 3s}
+  - pause: {node: leader, at: 3s, lasts: 1500ms}
+  - pause: {node: leader, group: 1, at: 3s, lasts: 1s}
+  - slow: {node: 0, at: 2s, lasts: 1s, cpuFactor: 100, diskFactor: 1000}
+  - diskErrors: {node: 0, at: 3s, lasts: 100ms}
+  - diskFull: {node: 1, at: 3s, lasts: 500ms}
+  - diskHang: {node: leader, at: 3s, lasts: 1s}
+  - restoreBackup: {node: 1, at: 4s, age: 1s}
+  - corruptDisk: {node: 0, at: 4s}
+  - memoryPressure: {node: 0, at: 2s, lasts: 2s}
+  - overload: {count: 2, at: 2s, lasts: 1s}
+  - stall: {node: 1, at: 2s, lasts: 1s}
+  - clock: {node: 0, at: 2s, step: 200ms}
+  - partition: {at: 2s, lasts: 2s, groups: [[0], [1, 2]]}
+  - isolate: {node: leader, at: 3s, lasts: 1500ms}
+  - isolate: {region: us-east-1, at: 3s, lasts: 1s}
+  - oneWay: {at: 2s, lasts: 1s, from: [0]}
+  - degrade: {at: 2s, lasts: 2s, delay: 30ms, loss: 0.05}
+  - resetConnection: {node: 0, at: 3s}
+  - dropMessages: {type: AppendEntries, at: 3s, lasts: 300ms}
+  - trigger: {when: SYNC, at: 2s, lasts: 1s, inject: [crash: {node: self, lasts: 300ms}]}
+  - heal: {at: 3500ms}
