@@ -132,6 +132,7 @@ random:
   pauses: {every: 2s, lasts: {quantiles: [{probability: 0, value: 1ms}, {probability: 1, value: 9ms}]}}
   workload: {renewals: {period: 500ms, timeout: 1s, stop: 5s, load: {openLoop: {stop: 5s, rate: {spike: {base: 5, peak: 30, at: 2s, lasts: 1s}}}}}}
   deadline: 2s
+  window: {from: 2s, until: 4s}
   eventLimit: 10000000
   runtimeRevision: 4
 files:

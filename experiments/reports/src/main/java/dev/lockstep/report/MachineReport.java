@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -34,7 +33,7 @@ final class MachineReport {
 
     MachineReport(RunResult result) {
         this.result = result;
-        this.machines = Objects.requireNonNullElse(result.machines(), List.of());
+        this.machines = new MeasuredRun(result).machines();
     }
 
     boolean hasMachines() {

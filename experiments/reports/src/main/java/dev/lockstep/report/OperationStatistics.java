@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
+import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.SteadyLatency;
@@ -45,6 +46,10 @@ final class OperationStatistics {
         return row(label + " (ms)", "%,.2f", value);
     }
 
+    private String millis(String label, MeasuredRun measured, LatencyStatistic statistic) {
+        return row(label + " (ms)", "%s", measured.latency(statistic, ReportNumbers::hundredths));
+    }
+
     private void addOutcomes(RunResult result) {
         OperationCounts counts = result.operations();
         row("operations invoked", "%,d", counts.invoked());
@@ -52,31 +57,32 @@ final class OperationStatistics {
         row("failed", "%,d", counts.failed());
         row("abandoned", "%,d", counts.abandoned());
         row("pending at the end", "%,d", counts.pending());
-        row("throughput (op/s)", "%,.1f", result.operationsPerSecond());
+        row("throughput (op/s)", "%,.1f", new MeasuredRun(result).requests().operationsPerSecond());
         lines.addAll(RunSentences.outcomes(result));
         result.errors().forEach((kind, count) -> row("error: " + kind, "%,d", count));
     }
 
     private void addSpread(RunResult result) {
-        LatencySummary all = result.latency();
+        MeasuredRun measured = new MeasuredRun(result);
+        LatencySummary all = measured.requests().latency();
         if (all.count() == 0) {
             return;
         }
         lines.add(String.format(
                 Locale.ROOT,
                 "mean latency %s ms, std. dev. %s ms; p75 %s, p95 %s, p99.99 %s ms; %s took over 10 x p50",
-                millis("mean latency", all.meanMillis()),
-                millis("standard deviation of latency", all.deviationMillis()),
-                millis("p75 latency", all.p75Millis()),
-                millis("p95 latency", all.p95Millis()),
-                millis("p99.99 latency", all.p9999Millis()),
+                millis("mean latency", measured, LatencyStatistic.MEAN),
+                millis("standard deviation of latency", measured, LatencyStatistic.DEVIATION),
+                millis("p75 latency", measured, LatencyStatistic.P75),
+                millis("p95 latency", measured, LatencyStatistic.P95),
+                millis("p99.99 latency", measured, LatencyStatistic.P9999),
                 row("slower than 10 times p50", "%.2f %%", 100 * all.outlierShare())));
         LatencySummary oneByOne = result.latencyAskedOneByOne();
         if (oneByOne != null && oneByOne.p99Millis() < OMISSION_RATIO * all.p99Millis()) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "p99 is %,.2f ms; with coordinated omission (one request at a time) it would appear as %s ms",
-                    all.p99Millis(),
+                    "p99 is %s ms; with coordinated omission (one request at a time) it would appear as %s ms",
+                    measured.latency(LatencyStatistic.P99, ReportNumbers::hundredths),
                     millis("apparent p99 with coordinated omission", oneByOne.p99Millis())));
         }
     }

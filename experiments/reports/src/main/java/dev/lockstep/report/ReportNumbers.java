@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.sweep.Estimate;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ final class ReportNumbers {
 
     /** The placeholder for an absent value. */
     static final String NONE = "–";
+
+    /** Precedes a value that is only a lower bound. */
+    static final String ABOVE = "above ";
 
     private ReportNumbers() {}
 
@@ -30,7 +34,8 @@ final class ReportNumbers {
     /** Formats a number with three decimals, or with none if it is an integer. */
     static String of(Number value) {
         double number = value.doubleValue();
-        return NumberFormats.isInteger(number) ? integer(value.longValue()) : thousandths(number);
+        return (value instanceof LowerBound ? ABOVE : "")
+                + (NumberFormats.isInteger(number) ? integer(value.longValue()) : thousandths(number));
     }
 
     /** Returns the suffix for a mean to which only some of the runs contributed; empty if all did. */

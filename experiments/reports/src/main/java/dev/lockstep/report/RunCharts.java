@@ -42,18 +42,21 @@ final class RunCharts {
     private static final int MAX_GROUPS = 8;
 
     private final RunResult result;
+    private final MeasuredRun measured;
 
     RunCharts(RunResult result) {
         this.result = result;
+        this.measured = new MeasuredRun(result);
     }
 
     List<Block> latency() {
         List<Block> blocks = new ArrayList<>();
-        LatencyHistogram all = LatencyHistogram.parse(result.latencyHistogram());
+        LatencyHistogram all = LatencyHistogram.parse(measured.requests().latencyHistogram());
         if (all.count() > 0) {
             Map<String, LatencyHistogram> histograms = Map.of("all clients", all);
-            boolean hasFewGroups = isWorthComparing(result.latencyByGroup());
-            blocks.add(percentiles(histograms, hasFewGroups ? result.latencyByGroup() : Map.of()));
+            boolean hasFewGroups = isWorthComparing(measured.requests().latencyByGroup());
+            blocks.add(
+                    percentiles(histograms, hasFewGroups ? measured.requests().latencyByGroup() : Map.of()));
             blocks.add(cumulative(histograms));
             if (hasFewGroups) {
                 blocks.add(latencyByGroup());
@@ -83,7 +86,8 @@ final class RunCharts {
     private Chart latencyByGroup() {
         return Chart.of(
                 "Latency by client location",
-                ChartAxis.categories("", List.copyOf(result.latencyByGroup().keySet())),
+                ChartAxis.categories(
+                        "", List.copyOf(measured.requests().latencyByGroup().keySet())),
                 ChartAxis.linear("latency", "ms"),
                 List.of(
                         byGroup("p50", LatencySummary::p50Millis),
@@ -92,7 +96,7 @@ final class RunCharts {
     }
 
     private Series byGroup(String name, ToDoubleFunction<LatencySummary> percentile) {
-        double[] values = result.latencyByGroup().values().stream()
+        double[] values = measured.requests().latencyByGroup().values().stream()
                 .mapToDouble(latency -> latency.count() == 0 ? Double.NaN : percentile.applyAsDouble(latency))
                 .toArray();
         return Series.overCategories(name, Form.BARS, values);
@@ -111,7 +115,7 @@ final class RunCharts {
     }
 
     Chart nodes() {
-        List<NodeUse> nodes = RunReport.busiest(result.nodes());
+        List<NodeUse> nodes = RunReport.busiest(measured.nodes());
         return Chart.of(
                 "Resource utilization",
                 ChartAxis.categories(

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.metric.MetricLabel;
@@ -9,6 +10,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Headlines;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
@@ -63,20 +65,25 @@ final class RunHeadlines {
     }
 
     private static Stream<Headlines.Item> ofClients(RunResult result) {
-        OperationCounts counts = result.operations();
-        LatencySummary latency = result.latency();
+        MeasuredRun measured = new MeasuredRun(result);
+        OperationCounts counts = measured.requests().operations();
+        LatencySummary latency = measured.requests().latency();
         List<Headlines.Item> items = new ArrayList<>();
         items.add(new Headlines.Item(
                 "throughput",
-                number(result.operationsPerSecond()) + " op/s",
+                number(measured.requests().operationsPerSecond()) + " op/s",
                 ReportNumbers.integer(counts.succeeded()) + " of " + ReportNumbers.integer(counts.invoked()) + " ok"));
         if (latency.count() == 0) {
             items.add(new Headlines.Item("latency", ReportNumbers.NONE, "not measured"));
         } else {
             items.add(new Headlines.Item(
-                    "p50 latency", millis(latency.p50Millis()), "mean " + millis(latency.meanMillis())));
+                    "p50 latency",
+                    measured.latency(LatencyStatistic.P50, RunHeadlines::millis),
+                    "mean " + measured.latency(LatencyStatistic.MEAN, RunHeadlines::millis)));
             items.add(new Headlines.Item(
-                    "p99 latency", millis(latency.p99Millis()), "max " + millis(latency.maxMillis())));
+                    "p99 latency",
+                    measured.latency(LatencyStatistic.P99, RunHeadlines::millis),
+                    "max " + measured.latency(LatencyStatistic.MAX, RunHeadlines::millis)));
         }
         Number fraction = result.measures().get(Availability.FRACTION);
         Number deadline = result.measures().get(Availability.DEADLINE);
@@ -89,7 +96,7 @@ final class RunHeadlines {
         if (downtime != null && outages != null) {
             items.add(new Headlines.Item(
                     "downtime",
-                    number(downtime.doubleValue()) + " s",
+                    (downtime instanceof LowerBound ? ReportNumbers.ABOVE : "") + number(downtime.doubleValue()) + " s",
                     ReportNumbers.counted(outages.longValue(), "outage")));
         }
         return items.stream();

@@ -5,11 +5,15 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.KindLatency;
 import dev.lockstep.measure.LagOverTime;
+import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.SlowOperation;
+import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Facts;
 import dev.lockstep.scenario.CheckSummary;
@@ -24,6 +28,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The report on one run. A table added to {@link #content} appears in text, Markdown and HTML. */
 public final class RunReport {
@@ -147,10 +152,17 @@ public final class RunReport {
 
     /** Returns the latency table, with a row per region and one for all clients. */
     static TextTable latency(RunResult result) {
-        TextTable table =
-                new TextTable().text("latency, ms").figures("operations", "p50", "p90", "p99", "p99.9", "max");
-        result.latencyByGroup().forEach((group, latency) -> addLatency(table, group, latency));
-        addLatency(table, "all clients", result.latency());
+        WindowRequests requests = new MeasuredRun(result).requests();
+        // like the rows of the regions, that of all clients has only the served requests
+        boolean isCensored = result.lowerBounds().contains(LatencyStatistic.MAX.metric());
+        TextTable table = new TextTable()
+                .text(isCensored ? "latency if served, ms" : "latency, ms")
+                .figures("operations", "p50", "p90", "p99", "p99.9", "max");
+        requests.latencyByGroup().forEach((group, latency) -> addLatency(table, group, latency));
+        addLatency(
+                table,
+                "all clients",
+                isCensored ? LatencyHistogram.parse(requests.latencyHistogram()).summary() : requests.latency());
         return table;
     }
 
@@ -193,7 +205,7 @@ public final class RunReport {
         TextTable table = new TextTable()
                 .text("kind, ms")
                 .figures("succeeded", "failed", "abandoned", "p50", "p95", "p99", "max");
-        for (KindLatency kind : result.operationsByKind()) {
+        for (KindLatency kind : new MeasuredRun(result).requests().operationsByKind()) {
             String onlyWay =
                     kind.ways().size() == 1 ? ", " + String.join("", kind.ways().keySet()) : "";
             addKind(
@@ -329,12 +341,14 @@ public final class RunReport {
                 .forEach((kind, sent) ->
                         table.row(kind, ReportNumbers.integer(sent.messages()), ReportNumbers.integer(sent.bytes())));
         table.row("all messages", ReportNumbers.integer(messages(result)), ReportNumbers.integer(bytes(result)));
-        long succeeded = result.operations().succeeded();
-        if (succeeded > 0) {
+        Map<String, Number> values = MetricValues.of(result);
+        Number messages = values.get("messagesPerOperation");
+        Number bytes = values.get("bytesPerOperation");
+        if (messages != null && bytes != null) {
             table.row(
-                    "per operation",
-                    ReportNumbers.hundredths((double) messages(result) / succeeded),
-                    ReportNumbers.hundredths((double) bytes(result) / succeeded));
+                    result.window() == null ? "per operation" : "per operation in the window",
+                    ReportNumbers.hundredths(messages.doubleValue()),
+                    ReportNumbers.hundredths(bytes.doubleValue()));
         }
         result.drops().forEach((reason, count) -> {
             if (count > 0) {
@@ -402,7 +416,7 @@ public final class RunReport {
         TextTable table = new TextTable()
                 .text(utilizationTitle(nodes.size()))
                 .figures("CPU", "inbox, mean", "max", "NIC", "disk");
-        busiest(nodes)
+        busiest(new MeasuredRun(result).nodes())
                 .forEach(node -> table.row(
                         nameOf(node, result),
                         percent(node.cpu()),

@@ -8,6 +8,7 @@ import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.RunResult;
 import java.math.BigDecimal;
@@ -41,7 +42,10 @@ final class RunSentences {
     static List<String> outcomes(RunResult result) {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
-                Locale.ROOT, "%s; %,.1f ok per second", counts(result.operations()), result.operationsPerSecond()));
+                Locale.ROOT,
+                "%s; %,.1f ok per second",
+                counts(result.operations()),
+                new MeasuredRun(result).requests().operationsPerSecond()));
         result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + ReportNumbers.integer(count)));
         return lines;
     }
@@ -67,7 +71,10 @@ final class RunSentences {
         Number startup = result.measures().get(Availability.STARTUP);
         Number ordinary = result.measures().get(Availability.THRESHOLD);
         if (startup != null && ordinary != null && startup.doubleValue() > ordinary.doubleValue()) {
-            text += "; start-up took " + seconds(result, Availability.STARTUP) + " and counts in latency, not here";
+            text += "; start-up took " + seconds(result, Availability.STARTUP)
+                    + (result.window() == null || result.window().includesStartup()
+                            ? " and counts in latency, not here"
+                            : " and is not measured");
         }
         return Optional.of(text);
     }
@@ -80,6 +87,7 @@ final class RunSentences {
     /** Describes availability, outages and leases, where they were measured. */
     static Facts service(RunResult result) {
         List<Fact> facts = new ArrayList<>();
+        new MeasuredRun(result).windowText().ifPresent(text -> facts.add(new Fact("window", text)));
         availability(result).ifPresent(text -> facts.add(new Fact("availability", text)));
         unserved(result).ifPresent(text -> facts.add(new Fact("unserved", text)));
         leases(result).ifPresent(text -> facts.add(new Fact("leases", text)));
@@ -145,7 +153,10 @@ final class RunSentences {
 
     private static String seconds(RunResult result, String metric) {
         Number value = result.measures().get(metric);
-        return value == null ? ReportNumbers.NONE : ReportNumbers.thousandths(value.doubleValue()) + " s";
+        return value == null
+                ? ReportNumbers.NONE
+                : (value instanceof LowerBound ? ReportNumbers.ABOVE : "")
+                        + ReportNumbers.thousandths(value.doubleValue()) + " s";
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.lockstep.report;
 import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.host.DropReason;
-import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -16,7 +15,6 @@ import dev.lockstep.scenario.results.CheckText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -312,19 +310,12 @@ final class RunSummary {
             add("no client operations, so latency, throughput and availability were not measured");
             return;
         }
-        LatencySummary latency = result.latency();
+        MeasuredRun measured = new MeasuredRun(result);
+        measured.windowText().ifPresent(text -> add(labelled("window", text)));
+        add(labelled("latency", measured.latencyText()), 2);
         add(labelled(
-                "latency",
-                latency.count() == 0
-                        ? "not measured: no operation succeeded"
-                        : String.format(
-                                Locale.ROOT,
-                                "p50 %,.2f ms, p90 %,.2f ms, p99 %,.2f ms, max %,.2f ms",
-                                latency.p50Millis(),
-                                latency.p90Millis(),
-                                latency.p99Millis(),
-                                latency.maxMillis())));
-        add(labelled("throughput", NumberFormats.fixed(result.operationsPerSecond(), 1) + " successful operations/s"));
+                "throughput",
+                NumberFormats.fixed(measured.requests().operationsPerSecond(), 1) + " successful operations/s"));
         add(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2);
         RunSentences.unserved(result).ifPresent(text -> add(labelled("unserved", text)));
         RunSentences.leases(result).ifPresent(text -> add(labelled("leases", text)));

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
@@ -366,9 +367,10 @@ public record TrialsReport(
             if (result.operations().invoked() > 0) {
                 metrics.put(OPERATIONS, result.operations().succeeded());
             }
-            if (result.latency().count() > 0) {
-                metrics.put(LATENCY_P50, result.latency().p50Millis());
-                metrics.put(LATENCY_P99, result.latency().p99Millis());
+            LatencySummary latency = new MeasuredRun(result).requests().latency();
+            if (latency.count() > 0) {
+                metrics.put(LATENCY_P50, latency.p50Millis());
+                metrics.put(LATENCY_P99, latency.p99Millis());
             }
             metrics.forEach((name, value) ->
                     columns.computeIfAbsent(name, unseen -> new ArrayList<>()).add(value.doubleValue()));

@@ -1,5 +1,6 @@
 package dev.lockstep.groups;
 
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Metric.Aggregation;
@@ -31,7 +32,10 @@ final class GroupedMeasure extends GroupObservers<Measure> implements Measure {
         reported.forEach((name, values) -> {
             Aggregation aggregation = aggregations.getOrDefault(name, Aggregation.MEAN);
             if (aggregation != Aggregation.MAX_OF_ALL || values.size() == parts.size()) {
-                report.put(name, combine(aggregation, values));
+                report.put(
+                        name,
+                        LowerBound.when(
+                                values.stream().anyMatch(LowerBound.class::isInstance), combine(aggregation, values)));
             }
         });
     }

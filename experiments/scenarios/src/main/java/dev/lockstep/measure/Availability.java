@@ -123,7 +123,7 @@ public final class Availability implements Measure {
         this.measuredFromNanos = source.fromNanos();
         this.deadline = Deadline.of(deadline);
         this.threshold = new OutageThreshold(cluster, groupCount, regionOf);
-        this.startup = new Startup(groupCount);
+        this.startup = source.bounds().startup();
         this.requests = new RequestAvailability(
                 cluster.clients(), tracker, this.deadline, new ThinkTimes(workload), startup, measuredFromNanos);
         this.groups = new Group[groupCount];
@@ -303,7 +303,7 @@ public final class Availability implements Measure {
         }
 
         void begin(long timeNanos, long id) {
-            startup.invoked(group.index, timeNanos);
+
             invoked(timeNanos, id);
             if (!isLeftBehind()) {
                 group.invoked(timeNanos, id);
@@ -313,7 +313,7 @@ public final class Availability implements Measure {
 
         void end(long timeNanos, long id, boolean isSuccess) {
             if (isSuccess) {
-                startup.succeeded(group.index, timeNanos);
+
                 succeeded(timeNanos, id);
                 group.succeeded(timeNanos, id);
                 group.ignoreClientLeftBehind();

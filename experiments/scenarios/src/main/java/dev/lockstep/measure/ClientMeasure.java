@@ -9,6 +9,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.host.PartitionedObserver;
 import dev.lockstep.host.SummaryLog;
+import dev.lockstep.measure.WindowedLatencies.Span;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -16,6 +17,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.statistics.ObservationSeries;
 import dev.lockstep.statistics.SteadyState;
+import dev.lockstep.workload.LoadPeriods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,8 +47,9 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     private final Cluster cluster;
     private final long fromNanos;
     private final OperationTracker tracker;
+    private final WindowBounds bounds;
     /** The latencies of each client. */
-    private final LatencyCounts[] latencies;
+    private final WindowedLatencies[] latencies;
 
     private final SecondCounter invocations = new SecondCounter();
     private final SecondCounter successes = new SecondCounter();
@@ -82,6 +85,25 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     /** Creates an observer for a run with groups, whose milestones must be separate for each group. */
     @Internal
     public ClientMeasure(Cluster cluster, int groups, Duration from, Duration until, @Nullable Milestones milestones) {
+        this(
+                cluster,
+                groups,
+                from,
+                until,
+                milestones,
+                new WindowBounds(LoadPeriods.since(from), groups, true, 0, List.of()));
+    }
+
+    /** Creates an observer that also records the latencies of a measurement window. */
+    @Internal
+    public ClientMeasure(
+            Cluster cluster,
+            int groups,
+            Duration from,
+            Duration until,
+            @Nullable Milestones milestones,
+            WindowBounds bounds) {
+        this.bounds = bounds;
         this.cluster = cluster;
         this.fromNanos = from.toNanos();
         this.intervals = new IntervalLatencies(until.toNanos());
@@ -89,8 +111,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         this.phases = milestones == null ? null : new PhaseLatencies(milestones.phases());
         // Milestones are read when an operation succeeds, so they must not be ahead of this observer.
         this.isDeferrable = milestones == null || milestones.isDeferrable();
-        this.latencies = new LatencyCounts[cluster.clients()];
-        Arrays.setAll(latencies, client -> new LatencyCounts(cluster.clients() > MAX_UNPACKED));
+        this.latencies = new WindowedLatencies[cluster.clients()];
+        Arrays.setAll(latencies, client -> new WindowedLatencies(cluster.clients() > MAX_UNPACKED));
         this.tracker = new OperationTracker(cluster.replicas(), groups, fromNanos, milestones);
         tracker.addListener(new Recorder());
     }
@@ -139,6 +161,11 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return cluster;
     }
 
+    @Internal
+    public WindowBounds bounds() {
+        return bounds;
+    }
+
     /** Returns the source of operations, which other client-side metrics share. */
     OperationTracker tracker() {
         return tracker;
@@ -147,6 +174,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     private final class Recorder implements OperationTracker.Listener {
         @Override
         public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {
+            bounds.startup().invoked(client % tracker.groups(), timeNanos);
             invocations.count(timeNanos / ONE_SECOND_NANOS);
             if (timeNanos >= fromNanos) {
                 invoked++;
@@ -157,6 +185,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         @Override
         public void ended(long timeNanos, int client, OperationSummary operation) {
             if (operation.isSuccess()) {
+                bounds.startup().succeeded(client % tracker.groups(), timeNanos);
                 successes.count(timeNanos / ONE_SECOND_NANOS);
             }
             if (operation.startNanos >= fromNanos) {
@@ -172,14 +201,19 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     private void count(int client, OperationSummary operation, long endNanos) {
         long latencyNanos = endNanos - operation.startNanos;
+        boolean isInWindow = bounds.measures(operation.startNanos, endNanos);
         blocking.ended(client, operation.id, operation.isSuccess(), latencyNanos);
         if (operation.isSuccess()) {
             succeeded++;
-            latencies[client].add(latencyNanos);
+            latencies[client].add(latencyNanos, isInWindow);
             series.add(endNanos, latencyNanos);
             intervals.record(endNanos, latencyNanos);
             if (phases != null) {
-                phases.record(operation.hasPhases ? operation.phaseEndsNanos : null, operation.startNanos, endNanos);
+                phases.record(
+                        operation.hasPhases ? operation.phaseEndsNanos : null,
+                        operation.startNanos,
+                        endNanos,
+                        isInWindow);
             }
         } else if (operation.status == OperationSummary.Status.FAILED) {
             intervals.recordUnsuccessful(endNanos);
@@ -190,7 +224,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
             abandoned++;
             countError("abandoned: " + operation.detail);
         }
-        kinds.ended(cluster.replicas() + client, operation, endNanos, phases);
+        kinds.ended(cluster.replicas() + client, operation, endNanos, isInWindow, phases);
     }
 
     /** Messages often contain keys or ids, so only the first few details of a reason are listed, in parentheses. */
@@ -208,7 +242,11 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     /** Returns the outcomes and latencies of each kind of operation, sorted by name. */
     public List<KindLatency> kinds() {
-        return kinds.kinds();
+        return kinds(Span.WHOLE_RUN);
+    }
+
+    List<KindLatency> kinds(Span span) {
+        return kinds.kinds(span);
     }
 
     /** Returns the slowest successful operations, in descending order of latency. */
@@ -249,7 +287,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     /** Returns the latency over all clients. */
     public LatencySummary latency() {
-        return LatencySummary.of(total());
+        return LatencySummary.of(total(Span.WHOLE_RUN));
     }
 
     /**
@@ -281,7 +319,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     private long warmUpEndNanos() {
         return SteadyState.of(series, SteadyLatency.CONFIDENCE)
-                .map(SteadyState::warmUpEndNanos)
+                .map(steady -> Math.min(steady.warmUpEndNanos(), bounds.firstDisturbanceNanos()))
                 .orElse(0L);
     }
 
@@ -291,17 +329,21 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
      * @param groupOf maps the node id of a client to the name of its group
      */
     public SortedMap<String, LatencySummary> latencyBy(IntFunction<String> groupOf) {
-        return ImmutableSortedMap.copyOf(byGroup(groupOf, LatencySummary::of), NameOrder.INSTANCE);
+        return latencyBy(groupOf, Span.WHOLE_RUN);
+    }
+
+    SortedMap<String, LatencySummary> latencyBy(IntFunction<String> groupOf, Span span) {
+        return ImmutableSortedMap.copyOf(byGroup(groupOf, span, LatencySummary::of), NameOrder.INSTANCE);
     }
 
     /** Returns the cumulative latency distribution over all clients, for plotting. */
     public LatencyDistribution distribution() {
-        return LatencyDistribution.of(total());
+        return LatencyDistribution.of(total(Span.WHOLE_RUN));
     }
 
     /** Returns the latency histogram over all clients, which can be stored and merged. */
     public LatencyHistogram histogram() {
-        return LatencyHistogram.of(total());
+        return LatencyHistogram.of(total(Span.WHOLE_RUN));
     }
 
     /** Returns the latency time series over all clients. */
@@ -315,7 +357,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
      * @param groupOf maps the node id of a client to the name of its group
      */
     public SortedMap<String, LatencyDistribution> distributionBy(IntFunction<String> groupOf) {
-        return ImmutableSortedMap.copyOf(byGroup(groupOf, LatencyDistribution::of));
+        return ImmutableSortedMap.copyOf(byGroup(groupOf, Span.WHOLE_RUN, LatencyDistribution::of));
     }
 
     /**
@@ -334,17 +376,17 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return invocations.upTo((endNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
     }
 
-    private Histogram total() {
+    Histogram total(Span span) {
         Histogram total = new Histogram(Histograms.DIGITS);
-        for (LatencyCounts ofClient : latencies) {
-            ofClient.addTo(total);
+        for (WindowedLatencies ofClient : latencies) {
+            ofClient.addTo(total, span);
         }
         return total;
     }
 
     /** Summarizes one group at a time, because each client may be a group of its own. */
-    private <T> Map<String, T> byGroup(IntFunction<String> groupOf, Function<Histogram, T> summary) {
-        Map<String, List<LatencyCounts>> members = new TreeMap<>();
+    private <T> Map<String, T> byGroup(IntFunction<String> groupOf, Span span, Function<Histogram, T> summary) {
+        Map<String, List<WindowedLatencies>> members = new TreeMap<>();
         for (int client = 0; client < latencies.length; client++) {
             members.computeIfAbsent(groupOf.apply(cluster.replicas() + client), name -> new ArrayList<>())
                     .add(latencies[client]);
@@ -352,7 +394,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         Map<String, T> summaries = new TreeMap<>();
         Histogram group = new Histogram(Histograms.DIGITS);
         members.forEach((name, clients) -> {
-            clients.forEach(ofClient -> ofClient.addTo(group));
+            clients.forEach(ofClient -> ofClient.addTo(group, span));
             summaries.put(name, summary.apply(group));
             group.reset();
         });

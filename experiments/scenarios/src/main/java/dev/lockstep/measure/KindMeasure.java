@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.measure.WindowedLatencies.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,8 @@ final class KindMeasure {
         private final ReadPathLatencies latencies = new ReadPathLatencies();
         private long failed;
         private long abandoned;
+        private long failedInWindow;
+        private long abandonedInWindow;
     }
 
     /**
@@ -33,19 +36,26 @@ final class KindMeasure {
      *
      * @param phases the phase breakdown, already updated for this operation; null if the protocol reports no phases
      */
-    void ended(int client, OperationSummary operation, long endNanos, @Nullable PhaseLatencies phases) {
+    void ended(
+            int client,
+            OperationSummary operation,
+            long endNanos,
+            boolean isInWindow,
+            @Nullable PhaseLatencies phases) {
         Kind kind = kind(operation.kind);
         if (operation.isSuccess()) {
             long nanos = endNanos - operation.startNanos;
-            kind.latencies.record(operation.detail, nanos);
+            kind.latencies.record(operation.detail, nanos, isInWindow);
             if (slowest.size() < SLOWEST
                     || nanos / NANOS_PER_MILLI > slowest.element().latencyMillis()) {
                 addSlowest(client, operation, nanos, phases);
             }
         } else if (operation.status == OperationSummary.Status.FAILED) {
             kind.failed++;
+            kind.failedInWindow += isInWindow ? 1 : 0;
         } else {
             kind.abandoned++;
+            kind.abandonedInWindow += isInWindow ? 1 : 0;
         }
     }
 
@@ -74,9 +84,12 @@ final class KindMeasure {
     }
 
     /** Returns the kinds that have a completed operation, sorted by name. */
-    List<KindLatency> kinds() {
+    List<KindLatency> kinds(Span span) {
         List<KindLatency> all = new ArrayList<>();
-        kinds.forEach((name, kind) -> all.add(kind.latencies.summary(name, kind.failed, kind.abandoned)));
+        kinds.forEach((name, kind) -> all.add(
+                span == Span.WINDOW
+                        ? kind.latencies.summary(name, kind.failedInWindow, kind.abandonedInWindow, span)
+                        : kind.latencies.summary(name, kind.failed, kind.abandoned, span)));
         return all;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class PhaseLatencies {
     private final List<Histogram> phases = new ArrayList<>();
     private final double[] sumNanos;
     private long operations;
+
+    /** Whether only the operations of the measurement window are summed. Until it has one, all are. */
+    private boolean isOfWindow;
     /** The longest phase of the most recently recorded operation, or -1 if it had no phase breakdown. */
     private int lastLongest = -1;
 
@@ -30,19 +34,28 @@ final class PhaseLatencies {
      *
      * @param endsNanos the end of each phase except the last, or null if the operation has no phase breakdown
      */
-    void record(long @Nullable [] endsNanos, long startNanos, long endNanos) {
+    void record(long @Nullable [] endsNanos, long startNanos, long endNanos, boolean isInWindow) {
         lastLongest = -1;
         lastLongestNanos = -1;
         if (endsNanos == null) {
             return;
         }
-        operations++;
+        if (isInWindow && !isOfWindow) {
+            isOfWindow = true;
+            operations = 0;
+            Arrays.fill(sumNanos, 0);
+            phases.forEach(Histogram::reset);
+        }
+        boolean isSummed = isInWindow == isOfWindow;
+        operations += isSummed ? 1 : 0;
         long from = startNanos;
         for (int phase = 0; phase < sumNanos.length; phase++) {
             // Clamp decreasing timestamps. They indicate a protocol bug, which an invariant reports more clearly.
             long until = Math.max(from, phase < endsNanos.length ? endsNanos[phase] : endNanos);
-            sumNanos[phase] += until - from;
-            phases.get(phase).recordValue(until - from);
+            if (isSummed) {
+                sumNanos[phase] += until - from;
+                phases.get(phase).recordValue(until - from);
+            }
             if (until - from > lastLongestNanos) {
                 lastLongest = phase;
                 lastLongestNanos = until - from;

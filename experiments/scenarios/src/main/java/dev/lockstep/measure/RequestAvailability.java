@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The fraction of requests that succeed within the {@link Deadline}: overall, by kind of operation and by client. */
 final class RequestAvailability {
@@ -25,8 +24,7 @@ final class RequestAvailability {
     /** The start-up failures of each group that has not served a request yet. They count only if it never does. */
     private final Map<Integer, Tallies> provisional = new TreeMap<>();
 
-    /** The crash times of each client. */
-    private final Map<Integer, TreeSet<Long>> crashes = new TreeMap<>();
+    private final ClientCrashes crashes = new ClientCrashes();
 
     RequestAvailability(
             int clients,
@@ -64,7 +62,7 @@ final class RequestAvailability {
     }
 
     void crashed(long timeNanos, int client) {
-        crashes.computeIfAbsent(client, first -> new TreeSet<>()).add(timeNanos);
+        crashes.add(timeNanos, client);
     }
 
     /**
@@ -123,9 +121,7 @@ final class RequestAvailability {
         long[] overdue = {0};
         tracker.forEachPending(operation -> {
             int client = operation.invoker;
-            TreeSet<Long> crashNanos = crashes.get(client);
-            Long lostNanos = crashNanos == null ? null : crashNanos.ceiling(operation.startNanos);
-            long untilNanos = lostNanos == null ? endNanos : lostNanos;
+            long untilNanos = crashes.awaitedUntilNanos(operation, endNanos);
             if (!deadline.isMet(countedFromNanos(operation), untilNanos)) {
                 count(tallies, client, operation, false, untilNanos);
                 // like the other counts of operations, this one excludes the warm-up

@@ -11,24 +11,56 @@ import java.util.OptionalLong;
  */
 final class Startup {
 
-    private static final long SETTLING_NANOS = 1_000_000_000;
+    static final long SETTLING_NANOS = 1_000_000_000;
 
     private final long[] firstInvokedNanos;
     private final long[] firstSuccessNanos;
     private long firstFaultNanos = NEVER;
 
-    Startup(int groups) {
+    /** The groups whose first request comes later than this after the first success are not waited for. */
+    private final long graceNanos;
+
+    private long anySuccessNanos = NEVER;
+    private long readyNanos = NEVER;
+    private int startingGroups;
+
+    Startup(int groups, long graceNanos) {
+        this.graceNanos = graceNanos;
         firstInvokedNanos = new long[groups];
         Arrays.fill(firstInvokedNanos, NEVER);
         firstSuccessNanos = firstInvokedNanos.clone();
     }
 
     void invoked(int group, long timeNanos) {
-        firstInvokedNanos[group] = Math.min(firstInvokedNanos[group], timeNanos);
+        if (firstInvokedNanos[group] == NEVER) {
+            firstInvokedNanos[group] = timeNanos;
+            startingGroups += isAwaited(group) ? 1 : 0;
+        }
     }
 
     void succeeded(int group, long timeNanos) {
-        firstSuccessNanos[group] = Math.min(firstSuccessNanos[group], timeNanos);
+        if (!hasServed(group)) {
+            firstSuccessNanos[group] = timeNanos;
+            anySuccessNanos = Math.min(anySuccessNanos, timeNanos);
+            if (isAwaited(group)) {
+                startingGroups--;
+                readyNanos = timeNanos;
+            }
+        }
+    }
+
+    private boolean isAwaited(int group) {
+        return firstInvokedNanos[group] - anySuccessNanos < graceNanos;
+    }
+
+    /** Returns when the groups that had requests early in the run had all served one, or NEVER. */
+    long readyNanos() {
+        return startingGroups == 0 ? readyNanos : NEVER;
+    }
+
+    /** Returns when a fault ended the start-up or the settling, or NEVER. */
+    long firstFaultNanos() {
+        return firstFaultNanos;
     }
 
     void faultBegan(long timeNanos) {

@@ -17,84 +17,103 @@ import java.util.stream.Stream;
 public final class CommonMetrics {
 
     /** The metrics of a run, in the order of tables and CSV columns. */
-    public static final List<Metric> OF_RUN = withMachineMetrics(
-            Metric.of("operationsPerSecond", Metric.Unit.PER_SECOND, "Successful operations per second.")
+    public static final List<Metric> OF_RUN = withDerivedMetrics(
+            Metric.of(
+                            "operationsPerSecond",
+                            Metric.Unit.PER_SECOND,
+                            "Successful operations per second of the measurement window.")
                     .higherIsBetter()
                     .absentWhen("no operation was invoked")
-                    .alsoNamed("throughput"),
+                    .alsoNamed("throughput")
+                    .revised(1),
             Metric.millis(
                             "latencyMeanMillis",
-                            "Mean latency of successful operations, from their intended start to the " + "response.")
+                            "Mean time from the intended start of a request in the window to its success. Unserved requests rank slowest.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.mean"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.mean")
+                    .revised(1),
             Metric.millis("latencyDeviationMillis", "Standard deviation of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.deviation"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.deviation")
+                    .revised(1),
             Metric.millis("latencyP50Millis", "Median latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p50"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p50")
+                    .revised(1),
             Metric.millis("latencyP75Millis", "75th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p75"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p75")
+                    .revised(1),
             Metric.millis("latencyP90Millis", "90th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p90"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p90")
+                    .revised(1),
             Metric.millis("latencyP95Millis", "95th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p95"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p95")
+                    .revised(1),
             Metric.millis("latencyP99Millis", "99th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p99"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p99")
+                    .revised(1),
             Metric.millis("latencyP999Millis", "99.9th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p99.9"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p99.9")
+                    .revised(1),
             Metric.millis("latencyP9999Millis", "99.99th percentile of latency.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.p99.99"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.p99.99")
+                    .revised(1),
             Metric.millis(
                             "latencyMaxMillis",
                             "Highest latency. Like the percentiles, it is rounded up by at most 0.1 %, the precision of the histogram.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded")
-                    .alsoNamed("latency.max"),
-            Metric.fraction(
-                            "outlierShare",
-                            "Fraction of successful operations that took more than ten times the median.")
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("latency.max")
+                    .revised(1),
+            Metric.fraction("outlierShare", "Fraction of the requests that took more than ten times the median.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded"),
+                    .absentWhen("no operation succeeded")
+                    .revised(1),
             Metric.millis("steadyLatencyMeanMillis", "Mean latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.mean"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.mean")
+                    .revised(1),
             Metric.millis("steadyLatencyP50Millis", "Median latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.p50"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.p50")
+                    .revised(1),
             Metric.millis("steadyLatencyP90Millis", "90th percentile of latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.p90"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.p90")
+                    .revised(1),
             Metric.millis("steadyLatencyP95Millis", "95th percentile of latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.p95"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.p95")
+                    .revised(1),
             Metric.millis("steadyLatencyP99Millis", "99th percentile of latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.p99"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.p99")
+                    .revised(1),
             Metric.millis("steadyLatencyP999Millis", "99.9th percentile of latency after the warm-up.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded after the warm-up")
-                    .alsoNamed("steady.p99.9"),
+                    .absentWhen("no request ended or became overdue")
+                    .alsoNamed("steady.p99.9")
+                    .revised(1),
             Metric.count("operationsSucceeded", "Operations that succeeded.").higherIsBetter(),
             Metric.count("operationsFailed", "Operations that ended with an error.")
                     .lowerIsBetter(),
@@ -102,48 +121,59 @@ public final class CommonMetrics {
                     .lowerIsBetter(),
             Metric.count("operationsPending", "Operations still in progress at the end of the run.")
                     .neutral(),
-            Metric.fraction("succeededShare", "Fraction of the invoked operations that succeeded.")
+            Metric.fraction(
+                            "succeededShare",
+                            "Fraction of the requests in the window that succeeded, without those in flight.")
                     .higherIsBetter()
                     .absentWhen("no operation was invoked")
-                    .alsoNamed("succeeded"),
+                    .alsoNamed("succeeded")
+                    .revised(1),
             Metric.of("operationsPerSecondHeld", Metric.Unit.PER_SECOND, "Throughput sustained in 80 % of the seconds.")
                     .higherIsBetter()
-                    .absentWhen("there are too few seconds of load"),
+                    .absentWhen("there are too few seconds of load")
+                    .revised(1),
             Metric.number(
                             "throughputVariation",
                             "Standard deviation of the throughput per second, divided by its mean.")
                     .lowerIsBetter()
-                    .absentWhen("there are too few seconds of load"),
+                    .absentWhen("there are too few seconds of load")
+                    .revised(1),
             Metric.of(
                             "throughputDegradationShare",
                             Metric.Unit.RATIO,
                             "Relative loss of throughput from the first tenth of a steady load to the last.")
                     .lowerIsBetter()
-                    .absentWhen("the load is short or not steady"),
+                    .absentWhen("the load is short or not steady")
+                    .revised(1),
             Metric.of(
                             "latencyDegradationShare",
                             Metric.Unit.RATIO,
                             "Relative growth of mean latency from the first tenth of a steady load to the " + "last.")
                     .lowerIsBetter()
-                    .absentWhen("the load is short or not steady"),
+                    .absentWhen("the load is short or not steady")
+                    .revised(1),
             Metric.count("messages", "Messages sent.").lowerIsBetter(),
             Metric.of("bytes", Metric.Unit.BYTES, "Bytes sent.").lowerIsBetter(),
             Metric.number("messagesPerOperation", "Messages sent per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded"),
+                    .absentWhen("no operation succeeded")
+                    .revised(1),
             Metric.of("bytesPerOperation", Metric.Unit.BYTES, "Bytes sent per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded"),
+                    .absentWhen("no operation succeeded")
+                    .revised(1),
             Metric.fraction("cpuMaxShare", "CPU utilization of the busiest machine, over all its cores.")
-                    .lowerIsBetter()
-                    .absentWhen("utilization was not measured"),
-            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine, in its busier direction.")
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured")
                     .revised(1),
+            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine, in its busier direction.")
+                    .lowerIsBetter()
+                    .absentWhen("utilization was not measured")
+                    .revised(2),
             Metric.fraction("diskMaxShare", "Disk utilization of the busiest machine.")
                     .lowerIsBetter()
-                    .absentWhen("utilization was not measured"),
+                    .absentWhen("utilization was not measured")
+                    .revised(1),
             Metric.seconds("outageMaxSeconds", "Longest outage that clients saw after a fault.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load")
@@ -171,7 +201,8 @@ public final class CommonMetrics {
                             "regionLinkMaxShare",
                             "Utilization of the busiest link between regions, in its busier direction.")
                     .lowerIsBetter()
-                    .absentWhen("no such link has a bandwidth limit, or the run is not simulated"),
+                    .absentWhen("no such link has a bandwidth limit, or the run is not simulated")
+                    .revised(1),
             Metric.count(DecisionLog.OPTION_CHANGES, "Option values that controllers set.")
                     .neutral()
                     .absentWhen("there is no controller"),
@@ -195,15 +226,16 @@ public final class CommonMetrics {
                     .absentWhen("no renewal was due"),
             Metric.fraction(
                             "failedShare",
-                            "Fraction of the invoked operations that failed, were abandoned or were overdue at the end.")
+                            "Fraction of the requests in the window that failed, were abandoned or were overdue at the end.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .alsoNamed("failed")
-                    .revised(1),
-            Metric.fraction("abandonedShare", "Fraction of the invoked operations that were abandoned.")
+                    .revised(2),
+            Metric.fraction("abandonedShare", "Fraction of the requests in the window that were abandoned.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .alsoNamed("abandoned"),
+                    .alsoNamed("abandoned")
+                    .revised(1),
             Metric.fraction("pendingShare", "Fraction of the invoked operations still in progress at the end.")
                     .neutral()
                     .absentWhen("no operation was invoked")
@@ -248,10 +280,12 @@ public final class CommonMetrics {
                             "cpuMicrosPerOperation",
                             "Modeled CPU time of all replicas per successful operation, in microseconds.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded, or the run was on real threads"),
+                    .absentWhen("no operation succeeded, or the run was on real threads")
+                    .revised(1),
             Metric.number("fsyncsPerOperation", "Disk syncs of all replicas per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded, or the run was on real threads"),
+                    .absentWhen("no operation succeeded, or the run was on real threads")
+                    .revised(1),
             Metric.of("storedBytesPerNode", Metric.Unit.BYTES, "Mean size of a replica's data on disk at the end.")
                     .lowerIsBetter()
                     .absentWhen("the run was on real threads"),
@@ -347,8 +381,11 @@ public final class CommonMetrics {
 
     private CommonMetrics() {}
 
-    private static List<Metric> withMachineMetrics(Metric... others) {
-        return Stream.concat(Stream.of(others), MachineMetrics.ALL.stream()).toList();
+    private static List<Metric> withDerivedMetrics(Metric... others) {
+        List<Metric> all =
+                Stream.concat(Stream.of(others), MachineMetrics.ALL.stream()).toList();
+        return Stream.concat(all.stream(), WindowMetrics.ofWholeRun(all).stream())
+                .toList();
     }
 
     private static Metric availabilityOfKind(String kind) {
@@ -367,11 +404,13 @@ public final class CommonMetrics {
         return List.of(
                 Metric.millis(PhaseLatency.meanFigure(phase), "Mean time in the phase \"" + phase + "\".")
                         .lowerIsBetter()
-                        .absentWhen(absence),
+                        .absentWhen(absence)
+                        .revised(1),
                 Metric.fraction(
                                 PhaseLatency.shareFigure(phase),
                                 "Fraction of latency spent in the phase \"" + phase + "\".")
                         .neutral()
-                        .absentWhen(absence));
+                        .absentWhen(absence)
+                        .revised(1));
     }
 }

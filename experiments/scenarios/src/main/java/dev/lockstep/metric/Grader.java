@@ -38,6 +38,12 @@ public final class Grader {
         return value.isPresent() && relation.holds(value.getAsDouble(), bound);
     }
 
+    /** Returns the value that decides whether a lower bound meets a bound. The true value may be any that is higher. */
+    public static double ofLowerBound(double value, Relation relation, double bound) {
+        boolean isFloor = relation == Relation.ABOVE || relation == Relation.AT_LEAST;
+        return isFloor ? value : Math.max(value, Math.nextUp(bound));
+    }
+
     /**
      * Returns the amount by which a value misses a bound, relative to the bound unless that is 0. The result is 0 if
      * and only if the bound is met.

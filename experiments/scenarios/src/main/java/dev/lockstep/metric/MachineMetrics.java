@@ -29,7 +29,8 @@ public final class MachineMetrics {
     static final List<Metric> ALL = List.of(
             Metric.fraction(REPLICA_CPU, "Fraction of one core that the busiest replica on any shared machine used.")
                     .lowerIsBetter()
-                    .absentWhen("there are no machines, or utilization was not measured"),
+                    .absentWhen("there are no machines, or utilization was not measured")
+                    .revised(1),
             Metric.count(LEADERS_MAX, "Most leaders on one machine at the end of the run.")
                     .lowerIsBetter()
                     .absentWhen("there are no machines, or no leader role"),
@@ -38,10 +39,12 @@ public final class MachineMetrics {
                             Metric.Unit.PER_SECOND,
                             "Most operations per second that the leaders on one machine served.")
                     .neutral()
-                    .absentWhen("there are no machines, no leader role or no clients"),
+                    .absentWhen("there are no machines, no leader role or no clients")
+                    .revised(1),
             Metric.number(CPU_IMBALANCE, "CPU utilization of the busiest machine divided by the mean; 1 is even.")
                     .lowerIsBetter()
-                    .absentWhen("there are no machines, or no CPU time was measured"),
+                    .absentWhen("there are no machines, or no CPU time was measured")
+                    .revised(1),
             Metric.number(LEADER_IMBALANCE, "Most leaders on one machine at the end divided by the mean; 1 is even.")
                     .lowerIsBetter()
                     .absentWhen("there are no machines, or no leaders at the end"),

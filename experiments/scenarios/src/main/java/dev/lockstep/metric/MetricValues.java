@@ -3,16 +3,20 @@ package dev.lockstep.metric;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
+import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.SteadyLatency;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.FaultImpact;
+import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
+import dev.lockstep.scenario.WindowResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,20 +42,20 @@ public final class MetricValues {
             values.put("operationsPerSecond", result.operationsPerSecond());
         }
         values.putAll(of(result.latency()));
-        putSteady(result.steadyLatency(), values);
+
         values.putAll(of(result.operations()));
         values.computeIfAbsent(Availability.OVERDUE, result.measures()::get);
         values.putAll(outcomeShares(values));
         putSteadiness(result, values);
         putCosts(result, values);
-        if (result.machines() == null) {
-            putUtilization(result.nodes(), values);
-        } else {
-            values.putAll(MachineMetrics.of(result.machines()));
-        }
+        putUtilization(result.nodes(), result.machines(), values);
         putFaults(result, values);
         putPhases(result.phases(), values);
         result.measures().forEach((name, value) -> values.putIfAbsent(name, value));
+        WindowMetrics.apply(result, values);
+        result.lowerBounds()
+                .forEach(name -> values.computeIfPresent(name, (same, value) -> LowerBound.when(true, value)));
+        putSteady(result, values);
         values.entrySet()
                 .removeIf(entry -> entry.getKey().isBlank()
                         || Double.isNaN(entry.getValue().doubleValue()));
@@ -67,16 +71,9 @@ public final class MetricValues {
     public static Map<String, Number> of(LatencySummary latency) {
         Map<String, Number> values = new LinkedHashMap<>();
         if (latency.count() > 0) {
-            values.put("latencyMeanMillis", latency.meanMillis());
-            values.put("latencyDeviationMillis", latency.deviationMillis());
-            values.put("latencyP50Millis", latency.p50Millis());
-            values.put("latencyP75Millis", latency.p75Millis());
-            values.put("latencyP90Millis", latency.p90Millis());
-            values.put("latencyP95Millis", latency.p95Millis());
-            values.put("latencyP99Millis", latency.p99Millis());
-            values.put("latencyP999Millis", latency.p999Millis());
-            values.put("latencyP9999Millis", latency.p9999Millis());
-            values.put("latencyMaxMillis", latency.maxMillis());
+            for (LatencyStatistic statistic : LatencyStatistic.values()) {
+                values.put(statistic.metric(), statistic.of(latency));
+            }
             values.put("outlierShare", latency.outlierShare());
         }
         return values;
@@ -92,8 +89,24 @@ public final class MetricValues {
         return values;
     }
 
-    private static void putSteady(@Nullable SteadyLatency steady, Map<String, Number> values) {
-        if (steady != null && steady.latency().count() > 0) {
+    /** Returns whether the detected warm-up of a run is longer than the window allows for, and hides no disturbance or unserved request. */
+    private static boolean hasLongWarmUp(RunResult result, WindowResult window) {
+        SteadyLatency steady = result.steadyLatency();
+        return steady != null
+                && steady.fromSeconds() > window.fromSeconds()
+                && steady.fromSeconds() <= window.warmUpLimitSeconds()
+                && !result.lowerBounds().contains(LatencyStatistic.MAX.metric());
+    }
+
+    private static void putSteady(RunResult result, Map<String, Number> values) {
+        SteadyLatency steady = result.steadyLatency();
+        WindowResult window = result.window();
+        if (window != null && !hasLongWarmUp(result, window)) {
+            for (String statistic : List.of("Mean", "P50", "P90", "P95", "P99", "P999")) {
+                values.computeIfAbsent(
+                        "steadyLatency" + statistic + "Millis", name -> values.get("latency" + statistic + "Millis"));
+            }
+        } else if (steady != null && steady.latency().count() > 0) {
             values.put("steadyLatencyMeanMillis", steady.meanMillis());
             values.put("steadyLatencyP50Millis", steady.latency().p50Millis());
             values.put("steadyLatencyP90Millis", steady.latency().p90Millis());
@@ -166,7 +179,11 @@ public final class MetricValues {
         }
     }
 
-    private static void putUtilization(List<NodeUse> nodes, Map<String, Number> values) {
+    static void putUtilization(List<NodeUse> nodes, @Nullable List<MachineUse> machines, Map<String, Number> values) {
+        if (machines != null) {
+            values.putAll(MachineMetrics.of(machines));
+            return;
+        }
         nodes.stream().mapToDouble(NodeUse::cpu).max().ifPresent(max -> values.put("cpuMaxShare", max));
         nodes.stream().mapToDouble(NodeUse::networkCard).max().ifPresent(max -> values.put("networkCardMaxShare", max));
         nodes.stream().mapToDouble(NodeUse::disk).max().ifPresent(max -> values.put("diskMaxShare", max));

@@ -18,6 +18,7 @@ import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.SlowOperation;
 import dev.lockstep.measure.SteadyLatency;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The result of a simulated run: its verdicts, the outcome of each fault, and its metrics. Two runs of the same
  * scenario and seed differ only in {@code wallSeconds} and {@code cpuSeconds}. Use {@link #status} for the overall
  * verdict.
+ *
+ * <p>Fields such as {@code latency} and {@code operationsPerSecond} cover the whole run, including its start-up. To compare
+ * systems, use {@link #window} or {@link dev.lockstep.metric.Metrics}.
  *
  * @param scenario the name of the scenario
  * @param seed the seed of the run
@@ -55,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param latencyByGroup the latency by region of the client, or by client if the topology has no regions
  * @param steadyLatency the mean latency after the warm-up; null if too few operations succeeded to estimate it
  * @param latencyOverTime the latency as a time series, including the operations that did not succeed
- * @param phases the breakdown of latency into the protocol's phases; empty if the protocol defines none
+ * @param phases the breakdown of the latency in the window into the protocol's phases; empty if the protocol defines none
  * @param succeededPerSecond the number of successful operations in each virtual second
  * @param operationsPerSecond the mean throughput in successful operations per virtual second, while the workload was
  *     active
@@ -82,6 +86,9 @@ import org.jspecify.annotations.Nullable;
  * @param nodeNames the name of each replica, such as {@code worker-1}; null unless the scenario has kinds of nodes
  * @param runtimeRevision the revision of simulated behaviour; null on real threads, and in results stored by versions
  *     without this field
+ * @param window what was measured in the measurement window; null if no operation was invoked, and in results stored by
+ *     versions without this field
+ * @param lowerBounds the metrics whose true value is higher, because the run ended before the wait that they measure
  */
 public record RunResult(
         String scenario,
@@ -126,7 +133,9 @@ public record RunResult(
         @Nullable List<MachineUse> machines,
         @Nullable ClusterOverTime clusterOverTime,
         @Nullable List<String> nodeNames,
-        @Nullable Integer runtimeRevision) {
+        @Nullable Integer runtimeRevision,
+        @Nullable WindowResult window,
+        @Default("[]") List<String> lowerBounds) {
 
     /**
      * Copies the collections, and restores the order of maps that were read from a file. If {@code checks} is empty, it
@@ -155,7 +164,8 @@ public record RunResult(
         drops = ImmutableSortedMap.copyOf(drops, NameOrder.INSTANCE);
         nodeCpuSeconds = List.copyOf(nodeCpuSeconds);
         nodes = List.copyOf(nodes);
-        measures = ImmutableSortedMap.copyOf(measures, NameOrder.INSTANCE);
+        lowerBounds = LowerBound.namesIn(measures, lowerBounds);
+        measures = ImmutableSortedMap.copyOf(LowerBound.marked(measures, lowerBounds), NameOrder.INSTANCE);
         operationsByKind = List.copyOf(operationsByKind);
         slowestOperations = List.copyOf(slowestOperations);
         loadSteps = List.copyOf(loadSteps);
@@ -244,7 +254,9 @@ public record RunResult(
                 null,
                 null,
                 null,
-                null);
+                null,
+                null,
+                List.of());
     }
 
     /** Creates a result whose {@code checks} are reconstructed from its verdicts. */

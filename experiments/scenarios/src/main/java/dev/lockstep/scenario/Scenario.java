@@ -86,6 +86,8 @@ import org.jspecify.annotations.Nullable;
  * @param runtimeRevision the revision of simulated behaviour, defaults and presets; null for the latest
  * @param memory the memory limit of each replica; null for none
  * @param faultModel the limits on generated faults, and the intended exits; null for none
+ * @param window the part of the run that latency, throughput, success and costs describe; null for the load after the
+ *     start-up
  * @param unset internal: the fields that the user has not set, among those whose default depends on the context
  */
 public record Scenario(
@@ -122,6 +124,7 @@ public record Scenario(
         @Nullable Integer runtimeRevision,
         @Nullable Memory memory,
         @Nullable FaultAssumptions faultModel,
+        @Nullable MeasurementWindow window,
         @Internal UnsetFields unset) {
 
     private static final int MAX_NODES = NodeKinds.MAX_NODES;
@@ -147,6 +150,7 @@ public record Scenario(
         ignoredSettings = ignoredSettings == null || ignoredSettings.isEmpty() ? null : List.copyOf(ignoredSettings);
         presetNotes = presetNotes == null || presetNotes.isEmpty() ? null : List.copyOf(presetNotes);
         memory = memory == null || memory.limit() == null ? null : memory;
+        window = MeasurementWindow.defaults().equals(window) ? null : window;
         if (routing == null || routing == Routing.AUTO) {
             boolean isByKey =
                     groups > 1 && clients > 0 && (machines != null || KeyOwnership.isUneven(workload, groups));
@@ -217,6 +221,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null,

@@ -65,6 +65,7 @@ public final class ScenarioBuilder {
     private @Nullable List<String> presetNotes;
     private @Nullable Preload preload;
     private @Nullable Duration deadline;
+    private @Nullable MeasurementWindow window;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -113,6 +114,7 @@ public final class ScenarioBuilder {
         pauses = from.pauses();
         memory = from.memory();
         faultModel = from.faultModel();
+        window = from.window();
         unset = from.unset();
     }
 
@@ -365,6 +367,15 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /**
+     * Sets the part of the run that latency, throughput, success and costs describe. The default, null, is the load after the
+     * start-up.
+     */
+    public ScenarioBuilder window(@Nullable MeasurementWindow measured) {
+        this.window = measured;
+        return this;
+    }
+
     /** Sets the checks to perform. The default is {@link Checks#defaults}. */
     public ScenarioBuilder checks(Checks checks) {
         this.checks = checks;
@@ -435,6 +446,7 @@ public final class ScenarioBuilder {
                 runtimeRevision,
                 memory,
                 faultModel,
+                window,
                 unset);
     }
 }

@@ -16,8 +16,8 @@ class PhaseLatenciesTest {
 
     @Test
     void thePhasesShareTheTimeOfAnOperation() {
-        phases.record(ENDS_NANOS, 0, 8 * NANOS_PER_MILLI);
-        phases.record(ENDS_NANOS, 1 * NANOS_PER_MILLI, 3 * NANOS_PER_MILLI);
+        phases.record(ENDS_NANOS, 0, 8 * NANOS_PER_MILLI, true);
+        phases.record(ENDS_NANOS, 1 * NANOS_PER_MILLI, 3 * NANOS_PER_MILLI, true);
         List<PhaseLatency> summary = phases.summary();
         assertThat(summary.stream().map(PhaseLatency::phase)).containsExactly("there", "back");
         assertThat(summary).allSatisfy(phase -> assertThat(phase.operations()).isEqualTo(2));
@@ -29,13 +29,13 @@ class PhaseLatenciesTest {
 
     @Test
     void whatGoesAnotherWayIsLeftOut() {
-        phases.record(null, 0, 8 * NANOS_PER_MILLI);
+        phases.record(null, 0, 8 * NANOS_PER_MILLI, true);
         assertThat(phases.summary()).isEmpty();
     }
 
     @Test
     void timesThatFallCountAsNoTime() {
-        phases.record(ENDS_NANOS, 5 * NANOS_PER_MILLI, 6 * NANOS_PER_MILLI);
+        phases.record(ENDS_NANOS, 5 * NANOS_PER_MILLI, 6 * NANOS_PER_MILLI, true);
         assertThat(phases.summary().get(0).meanMillis()).isZero();
         assertThat(phases.summary().get(1).meanMillis()).isCloseTo(1, within(1e-9));
     }

@@ -321,6 +321,9 @@ public final class ScorecardBuilder {
         if (environment.logicalProcesses() != null) {
             unused.add("logicalProcesses");
         }
+        if (environment.window() != null) {
+            unused.add("window");
+        }
         if (environment.deadline() != null) {
             unused.add("deadline");
         }

@@ -50,6 +50,7 @@ final class Threshold {
     private double worstError;
 
     private double worstGraded;
+    private boolean isWorstLowerBound;
 
     private @Nullable String worstRun;
 
@@ -127,8 +128,13 @@ final class Threshold {
             worst = value.getAsDouble();
             worstError = error(result);
             worstGraded = graded.getAsDouble();
+            isWorstLowerBound = isLowerBound(result);
             worstRun = run;
         }
+    }
+
+    private boolean isLowerBound(RunResult result) {
+        return window == null && measure.isLowerBound(result);
     }
 
     private double error(RunResult result) {
@@ -147,6 +153,9 @@ final class Threshold {
      * this length cannot resolve, but not a larger trend whose error is larger still. Any other must hold for the whole interval.
      */
     private double graded(double value, RunResult result) {
+        if (isLowerBound(result)) {
+            return Grader.ofLowerBound(value, relation, bound);
+        }
         double error = error(result);
         if (bound != 0 || error == 0) {
             return leastFavourable(value, error);
@@ -176,7 +185,7 @@ final class Threshold {
 
     /** Formats the worst value, and says if the bound is within its error. */
     private String worstText() {
-        String text = measure.unit().text(worst);
+        String text = (isWorstLowerBound ? "above " : "") + measure.unit().text(worst);
         if (worstError == 0) {
             return text;
         }

@@ -5,6 +5,7 @@ import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import java.util.Collection;
@@ -79,6 +80,18 @@ public record ThresholdMeasure(String name, String figure, Unit unit) {
         return operations.invoked() == 0
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(value.doubleValue() / operations.invoked());
+    }
+
+    /** Returns whether the value of the metric in a run is only a lower bound. */
+    @Internal
+    public boolean isLowerBound(RunResult result) {
+        return !result.lowerBounds().isEmpty()
+                && MetricValues.of(result)
+                                .get(MetricRegistry.common()
+                                        .find(figure)
+                                        .map(Metric::name)
+                                        .orElse(figure))
+                        instanceof LowerBound;
     }
 
     /**

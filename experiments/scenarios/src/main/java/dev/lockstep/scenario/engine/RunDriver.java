@@ -9,6 +9,7 @@ import dev.lockstep.kernel.StopReason;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.results.WindowCosts;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -133,7 +134,7 @@ final class RunDriver {
         try (workers) {
             if (verifiedNanos > 0) {
                 ahead = simulation.hooks().runAhead(workers);
-                while (ahead != null && !ahead.advanceTowards(verifiedNanos, this::arePartitionsIndependent)) {
+                while (ahead != null && !advanceTowards(verifiedNanos)) {
                     progress.poll();
                 }
             }
@@ -190,7 +191,7 @@ final class RunDriver {
         }
         if (whyInOrder != null || simulation.events() < longRunEvents || !benefitsFromRunningAhead(workers)) {
             settle();
-            return simulation.hooks().runSome(targetNanos, POLL_EVENTS);
+            return advanceTowards(targetNanos);
         }
         if (ahead == null) {
             // running ahead begins between two instants
@@ -200,7 +201,23 @@ final class RunDriver {
             ahead = simulation.hooks().runAhead(workers);
         }
         targetNanos = Math.min(ahead.aligned(targetNanos), scenario.duration().toNanos());
-        return ahead.advanceTowards(targetNanos, this::arePartitionsIndependent);
+        return advanceTowards(targetNanos);
+    }
+
+    /** Pauses wherever the measurement window needs a sample, and returns whether the time was reached. */
+    private boolean advanceTowards(long timeNanos) {
+        WindowCosts costs = wired().components().measurements().window().costs();
+        long untilNanos = Math.min(timeNanos, costs.nextSampleNanos());
+        boolean isReached = ahead == null
+                ? wired().simulation().hooks().runSome(untilNanos, POLL_EVENTS)
+                : ahead.advanceTowards(untilNanos, this::arePartitionsIndependent);
+        if (isReached && untilNanos == costs.nextSampleNanos()) {
+            if (ahead != null) {
+                ahead.settle();
+            }
+            costs.sample();
+        }
+        return isReached && untilNanos == timeNanos;
     }
 
     /**

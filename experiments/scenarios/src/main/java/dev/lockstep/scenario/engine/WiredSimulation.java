@@ -94,6 +94,7 @@ record WiredSimulation(
         WiredSimulation wired =
                 new WiredSimulation(components, partitions, checks, delivery, simulation, leaks, limits);
         components.measurements().ofCluster().watchCpu(wired::cpuNanos);
+        components.measurements().window().watch(simulation, wired::cpuNanos);
         return wired;
     }
 

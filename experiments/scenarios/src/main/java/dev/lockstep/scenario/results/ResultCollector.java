@@ -30,6 +30,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.CheckedRun;
 import dev.lockstep.workload.Workload;
@@ -141,7 +142,17 @@ public final class ResultCollector {
         result.phases = clients.phases();
         result.succeededPerSecond = clients.successesPerSecond(endNanos);
         result.operationsPerSecond = operationsPerSecond();
-        result.heldThroughput = HeldThroughput.of(clients.successesPerSecond(endNanos), fromNanos(), untilNanos());
+        long fromNanos = fromNanos();
+        long untilNanos = untilNanos();
+        if (result.operations.invoked() > 0) {
+            WindowResult window = measurements.window().result(endNanos, measurements.ofCluster(), result.lowerBounds);
+            result.window = window;
+            fromNanos = Math.round(window.fromSeconds() * NANOS_PER_SECOND);
+            untilNanos = Math.round(window.untilSeconds() * NANOS_PER_SECOND);
+        }
+        HeldThroughput sustained = HeldThroughput.of(result.succeededPerSecond, fromNanos, untilNanos);
+        result.heldThroughput =
+                sustained != null ? sustained : HeldThroughput.of(result.succeededPerSecond, fromNanos(), untilNanos());
         result.degradation = hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null;
         result.messages = messages();
         result.drops = drops();

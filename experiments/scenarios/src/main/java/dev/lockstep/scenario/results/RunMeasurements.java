@@ -43,6 +43,7 @@ public final class RunMeasurements {
     private final Cluster cluster;
     private final @Nullable Milestones milestones;
     private final ClientMeasure clientMeasure;
+    private final WindowCollector window;
     private final AdministrationLog administrationLog;
 
     /** Null in a run without faults, because it uses memory for each second of the run. */
@@ -70,7 +71,14 @@ public final class RunMeasurements {
         this.acknowledgedWrites = new AcknowledgedWrites(run.plan().faults(), GroupIds.of(scenario.groups(), cluster));
         this.administrationLog = new AdministrationLog(GroupIds.of(scenario.groups(), cluster));
         this.milestones = cluster.clients() == 0 ? null : deployment.milestones();
-        this.clientMeasure = new ClientMeasure(cluster, scenario.groups(), measureFrom, loadEnd, milestones);
+        this.clientMeasure = new ClientMeasure(
+                cluster,
+                scenario.groups(),
+                measureFrom,
+                loadEnd,
+                milestones,
+                WindowCollector.bounds(run, measureFrom, loadEnd));
+        this.window = new WindowCollector(run, clientMeasure);
         this.successes = run.plan().faults().faults().isEmpty() && !run.isStepped()
                 ? null
                 : new SuccessTimeline(scenario.workload().isOpen() && scenario.controllers() == null);
@@ -185,6 +193,10 @@ public final class RunMeasurements {
 
     public ClusterMeasurements ofCluster() {
         return ofCluster;
+    }
+
+    public WindowCollector window() {
+        return window;
     }
 
     public ReplicaLag replicaLag() {

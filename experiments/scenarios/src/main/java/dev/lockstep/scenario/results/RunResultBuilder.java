@@ -26,6 +26,8 @@ import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.WindowResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -100,6 +102,11 @@ public final class RunResultBuilder {
 
     @Nullable
     Integer runtimeRevision;
+
+    @Nullable
+    WindowResult window;
+
+    final List<String> lowerBounds = new ArrayList<>();
 
     RunResultBuilder() {}
 
@@ -193,6 +200,8 @@ public final class RunResultBuilder {
                 machines,
                 clusterOverTime,
                 nodeNames,
-                runtimeRevision);
+                runtimeRevision,
+                window,
+                lowerBounds);
     }
 }

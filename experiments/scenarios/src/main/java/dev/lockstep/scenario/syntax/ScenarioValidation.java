@@ -18,6 +18,7 @@ import dev.lockstep.replication.ReplicationProtocol;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.LiveOptions;
 import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RandomAdministration;
 import dev.lockstep.scenario.ReplicaSettings;
@@ -25,6 +26,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.workload.KeyOwnership;
+import dev.lockstep.workload.LoadPeriods;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Script;
@@ -74,6 +76,7 @@ public final class ScenarioValidation {
         checkSynchrony(scenario, deployment);
         checkLiveness(scenario);
         checkWorkloadTimes(scenario);
+        checkWindow(scenario);
         checkGroups(scenario);
         MachineValidation.check(scenario);
         checkPreload(scenario, deployment);
@@ -264,6 +267,30 @@ public final class ScenarioValidation {
         }
         if (scenario.clients() > 0) {
             scenario.workload().requireWithin(scenario.duration());
+        }
+    }
+
+    private static void checkWindow(Scenario scenario) {
+        MeasurementWindow window = scenario.window();
+        if (window == null) {
+            return;
+        } else if (scenario.clients() == 0) {
+            throw new IllegalArgumentException("window must not be set with clients=0, because it measures their load");
+        }
+        Duration from = window.from();
+        Duration until = window.until();
+        if (until != null && until.compareTo(scenario.duration()) > 0) {
+            throw new IllegalArgumentException("duration=" + DurationText.format(scenario.duration())
+                    + " must be at least window.until=" + DurationText.format(until));
+        }
+        if (window.periods(scenario.workload(), Duration.ZERO, scenario.duration())
+                .isEmpty()) {
+            LoadPeriods load = LoadPeriods.of(scenario.workload(), Duration.ZERO, scenario.duration());
+            throw new IllegalArgumentException((from == null ? "" : "window.from=" + DurationText.format(from) + " ")
+                    + (until == null ? "" : "window.until=" + DurationText.format(until) + " ")
+                    + "must include time under load, which begins at "
+                    + DurationText.format(Duration.ofNanos(load.startNanos())) + " and ends at "
+                    + DurationText.format(Duration.ofNanos(load.endNanos())));
         }
     }
 }

@@ -50,6 +50,7 @@ class GeneratesEverythingTest {
             "options",
             "checks",
             "deadline",
+            "window",
             "eventLimit",
             "ignoredSettings",
             "presetNotes",

@@ -1,0 +1,82 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.scenario.MachineUse;
+import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.WindowResult;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The values that a report shows for a run: those of its measurement window, or of the whole run if the result has none. */
+record MeasuredRun(RunResult result) {
+    WindowRequests requests() {
+        WindowResult window = result.window();
+        return window != null
+                ? window.requests()
+                : new WindowRequests(
+                        result.operations(),
+                        0,
+                        result.operationsPerSecond(),
+                        result.latency(),
+                        result.latencyHistogram(),
+                        result.latencyByGroup(),
+                        result.operationsByKind());
+    }
+
+    /** Returns the utilization of at least the busiest replicas. */
+    List<NodeUse> nodes() {
+        WindowResult window = result.window();
+        return window == null || window.busiestNodes().isEmpty() ? result.nodes() : window.busiestNodes();
+    }
+
+    List<MachineUse> machines() {
+        WindowResult window = result.window();
+        return window != null && window.machines() != null
+                ? window.machines()
+                : Objects.requireNonNullElse(result.machines(), List.of());
+    }
+
+    /** Formats a statistic of the latency, given in milliseconds, and says if it is only a lower bound. */
+    String latency(LatencyStatistic statistic, DoubleFunction<String> format) {
+        return (result.lowerBounds().contains(statistic.metric()) ? ReportNumbers.ABOVE : "")
+                + format.apply(statistic.of(requests().latency()));
+    }
+
+    /** Describes the main percentiles and the unserved requests. */
+    String latencyText() {
+        WindowRequests requests = requests();
+        if (requests.latency().count() == 0) {
+            return "not measured: no operation succeeded";
+        }
+        String text = Stream.of(LatencyStatistic.P50, LatencyStatistic.P90, LatencyStatistic.P99, LatencyStatistic.MAX)
+                .map(statistic -> statistic.name().toLowerCase(Locale.ROOT) + " "
+                        + latency(statistic, ReportNumbers::hundredths) + " ms")
+                .collect(Collectors.joining(", "));
+        return result.window() == null || requests.unserved() == 0
+                ? text
+                : text + "; "
+                        + NumberFormats.significant(
+                                100.0 * requests.unserved() / requests.latency().count(), 3)
+                        + " % unanswered or failed";
+    }
+
+    /** Describes the window, if the result has one. */
+    Optional<String> windowText() {
+        return Optional.ofNullable(result.window())
+                .map(window -> window.wholeRun()
+                        ? "empty, so latency, throughput and costs cover the whole run"
+                        : String.format(
+                                Locale.ROOT,
+                                "%,.2f s to %,.2f s, for latency, throughput and costs",
+                                window.fromSeconds(),
+                                window.untilSeconds()));
+    }
+}

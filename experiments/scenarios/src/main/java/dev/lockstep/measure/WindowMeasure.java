@@ -1,0 +1,170 @@
+package dev.lockstep.measure;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import dev.lockstep.measure.WindowedLatencies.Span;
+import dev.lockstep.node.Internal;
+import java.util.SortedSet;
+import java.util.function.IntFunction;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+
+/** Counts the requests of the measurement window, and those of the whole run in case the window stays empty. */
+@Internal
+public final class WindowMeasure implements OperationTracker.Listener {
+    private final ClientMeasure source;
+    private final WindowBounds bounds;
+    private final Deadline deadline;
+    private final Tally inWindow = new Tally();
+    private final Tally inRun = new Tally();
+    private final ClientCrashes crashes = new ClientCrashes();
+
+    /**
+     * The requests of a run that has ended.
+     *
+     * @param isWholeRun whether the window had no request that was served or unserved, so that all are counted
+     * @param lowerBounds the latency metrics whose true value is higher
+     */
+    public record Outcome(
+            WindowRequests requests,
+            long fromNanos,
+            long untilNanos,
+            boolean isWholeRun,
+            SortedSet<String> lowerBounds) {}
+
+    private static final class Tally {
+        /** The start times of the failed and abandoned requests, since the load began. */
+        final LatencyCounts unsuccessfulStarts = new LatencyCounts();
+
+        long succeeded;
+        long failed;
+        long abandoned;
+
+        /** The successes that occurred in the period, whenever they were requested. */
+        long completions;
+    }
+
+    public WindowMeasure(ClientMeasure source, Deadline deadline) {
+        this.source = source;
+        this.bounds = source.bounds();
+        this.deadline = deadline;
+        source.tracker().addListener(this);
+    }
+
+    @Override
+    public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {}
+
+    @Override
+    public void ended(long timeNanos, int client, OperationSummary operation) {
+        if (operation.isSuccess() && bounds.load().contains(timeNanos)) {
+            inRun.completions++;
+            inWindow.completions += bounds.contains(timeNanos) ? 1 : 0;
+        }
+        if (operation.startNanos >= source.fromNanos()) {
+            count(inRun, operation);
+        }
+        if (bounds.measures(operation.startNanos, timeNanos)) {
+            count(inWindow, operation);
+        }
+    }
+
+    private void count(Tally tally, OperationSummary operation) {
+        switch (operation.status) {
+            case SUCCEEDED -> tally.succeeded++;
+            case FAILED -> tally.failed++;
+            case ABANDONED, PENDING -> tally.abandoned++;
+        }
+        if (!operation.isSuccess()) {
+            tally.unsuccessfulStarts.add(
+                    Math.max(0, operation.startNanos - bounds.load().startNanos()));
+        }
+    }
+
+    @Override
+    public void crashed(long timeNanos, int client) {
+        crashes.add(timeNanos, client);
+    }
+
+    /** Returns the number of successes under load so far. */
+    public long completions() {
+        return inRun.completions;
+    }
+
+    /**
+     * Summarizes a run that ended at {@code endNanos}.
+     *
+     * @param groupOf maps the node id of a client to the name of its group
+     */
+    public Outcome outcome(long endNanos, IntFunction<String> groupOf) {
+        if (bounds.load().nanosBetween(bounds.openingNanos(), endNanos) > 0) {
+            Outcome window = outcome(Span.WINDOW, endNanos, groupOf);
+            if (window.requests().latency().count() > 0) {
+                return window;
+            }
+        }
+        return outcome(Span.WHOLE_RUN, endNanos, groupOf);
+    }
+
+    private Outcome outcome(Span span, long endNanos, IntFunction<String> groupOf) {
+        Tally tally = span == Span.WINDOW ? inWindow : inRun;
+        long fromNanos = span == Span.WINDOW
+                ? bounds.openingNanos()
+                : Math.min(endNanos, bounds.load().startNanos());
+        Histogram unserved =
+                waits(tally.unsuccessfulStarts, endNanos - bounds.load().startNanos());
+        Histogram inFlight = new Histogram(Histograms.DIGITS);
+        addPending(span, endNanos, unserved, inFlight);
+        long overdue = unserved.getTotalCount() - tally.failed - tally.abandoned;
+        long pending = overdue + inFlight.getTotalCount();
+        long loadNanos = bounds.load().nanosBetween(fromNanos, endNanos);
+        Histogram served = source.total(span);
+        CensoredLatency latency = CensoredLatency.of(served, unserved, inFlight);
+        WindowRequests requests = new WindowRequests(
+                new OperationCounts(
+                        tally.succeeded + tally.failed + tally.abandoned + pending,
+                        tally.succeeded,
+                        tally.failed,
+                        tally.abandoned,
+                        pending),
+                overdue,
+                loadNanos == 0 ? 0 : tally.completions * NANOS_PER_SECOND / loadNanos,
+                latency.summary(),
+                LatencyHistogram.of(served).text(),
+                source.latencyBy(groupOf, span),
+                source.kinds(span));
+        return new Outcome(
+                requests,
+                fromNanos,
+                Math.min(endNanos, bounds.load().endNanos()),
+                span == Span.WHOLE_RUN,
+                latency.lowerBounds());
+    }
+
+    private static Histogram waits(LatencyCounts starts, long endNanos) {
+        Histogram byStart = new Histogram(Histograms.DIGITS);
+        starts.addTo(byStart);
+        Histogram waits = new Histogram(Histograms.DIGITS);
+        for (HistogramIterationValue start : byStart.recordedValues()) {
+            waits.recordValueWithCount(
+                    Math.max(0, endNanos - start.getValueIteratedTo()), start.getCountAtValueIteratedTo());
+        }
+        return waits;
+    }
+
+    /** The start-up does not excuse a request that never gets a response, so an earlier one counts if it is overdue in the window. */
+    private void addPending(Span span, long endNanos, Histogram unserved, Histogram inFlight) {
+        long fromNanos = span == Span.WINDOW ? bounds.openingNanos() : source.fromNanos();
+        source.tracker().forEachPending(operation -> {
+            long startNanos = operation.startNanos;
+            if (span == Span.WINDOW && !bounds.load().contains(startNanos)) {
+                return;
+            }
+            long untilNanos = crashes.awaitedUntilNanos(operation, endNanos);
+            if (!deadline.isMet(Math.max(startNanos, fromNanos), untilNanos)) {
+                unserved.recordValue(endNanos - startNanos);
+            } else if (startNanos >= fromNanos) {
+                inFlight.recordValue(Math.max(0, untilNanos - startNanos));
+            }
+        });
+    }
+}

@@ -1,0 +1,39 @@
+package dev.lockstep.measure;
+
+import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.data.NameOrder;
+import dev.lockstep.node.Internal;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The requests of a measurement window. One that failed, was abandoned or is overdue is <em>unserved</em>.
+ *
+ * @param operations the requests by outcome
+ * @param overdue the pending requests that had missed the deadline when the run ended; the others are in flight
+ * @param operationsPerSecond the successes that occurred in the window, per second of load
+ * @param latency the latency of the served and the unserved requests, which rank slowest
+ * @param latencyHistogram the latencies of the served requests, encoded for {@link LatencyHistogram}
+ * @param latencyByGroup the same by region of the client, or by client if the topology has no regions
+ * @param operationsByKind the same by kind of operation
+ */
+public record WindowRequests(
+        OperationCounts operations,
+        long overdue,
+        double operationsPerSecond,
+        LatencySummary latency,
+        String latencyHistogram,
+        SortedMap<String, LatencySummary> latencyByGroup,
+        List<KindLatency> operationsByKind) {
+
+    @Internal
+    public WindowRequests {
+        latencyByGroup = ImmutableSortedMap.copyOf(latencyByGroup, NameOrder.INSTANCE);
+        operationsByKind = List.copyOf(operationsByKind);
+    }
+
+    /** Returns the number of requests that failed, were abandoned or are overdue. */
+    public long unserved() {
+        return operations.failed() + operations.abandoned() + overdue;
+    }
+}

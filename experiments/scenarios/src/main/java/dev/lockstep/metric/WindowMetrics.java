@@ -1,0 +1,90 @@
+package dev.lockstep.metric;
+
+import dev.lockstep.measure.LatencyStatistic;
+import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.WindowResult;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The metrics that describe the measurement window. Each has a counterpart for the whole run, whose name has a prefix. */
+@Internal
+public final class WindowMetrics {
+    private static final String WHOLE_RUN = "wholeRun.";
+    private static final List<String> SHARES = List.of("succeededShare", "failedShare", "abandonedShare");
+    private static final List<String> COSTS =
+            List.of("messagesPerOperation", "bytesPerOperation", "cpuMicrosPerOperation", "fsyncsPerOperation");
+    private static final List<String> UTILIZATION = List.of(
+            "cpuMaxShare",
+            "networkCardMaxShare",
+            "diskMaxShare",
+            "regionLinkMaxShare",
+            "replicaCpuMaxShare",
+            "cpuImbalance",
+            "machineLoadMax");
+    private static final List<String> NAMES = Stream.of(
+                    List.of("operationsPerSecond"),
+                    Stream.of(LatencyStatistic.values())
+                            .map(LatencyStatistic::metric)
+                            .toList(),
+                    List.of("outlierShare"),
+                    SHARES,
+                    COSTS,
+                    UTILIZATION)
+            .flatMap(List::stream)
+            .toList();
+
+    private WindowMetrics() {}
+
+    /** Returns whether a metric is the counterpart of another for the whole run. Reports show these only on request. */
+    public static boolean isOfWholeRun(String name) {
+        return name.startsWith(WHOLE_RUN);
+    }
+
+    /** Returns the counterparts of those metrics that have one. They depend on the length of the run, so none is better or worse. */
+    static List<Metric> ofWholeRun(List<Metric> metrics) {
+        return metrics.stream()
+                .filter(metric -> NAMES.contains(metric.name()))
+                .map(metric -> Metric.of(
+                                WHOLE_RUN + metric.name(),
+                                metric.unit(),
+                                "Like " + metric.name() + ", for the whole run.")
+                        .neutral()
+                        .absentWhen(metric.unit() == Metric.Unit.MILLIS ? "no operation succeeded" : metric.absence())
+                        .alsoNamed(metric.aliases().stream()
+                                .map(alias -> WHOLE_RUN + alias)
+                                .toArray(String[]::new)))
+                .toList();
+    }
+
+    /** Renames the values of the whole run, and replaces them with those of the window if the result has one. */
+    static void apply(RunResult result, Map<String, Number> values) {
+        NAMES.forEach(name -> values.computeIfAbsent(WHOLE_RUN + name, renamed -> values.get(name)));
+        WindowResult window = result.window();
+        if (window == null) {
+            return;
+        }
+        WindowRequests requests = window.requests();
+        values.put("operationsPerSecond", requests.operationsPerSecond());
+        values.putAll(MetricValues.of(requests.latency()));
+        putShares(requests, values);
+        if (!window.busiestNodes().isEmpty()) {
+            COSTS.forEach(values::remove);
+            values.putAll(window.costs());
+            MetricValues.putUtilization(window.busiestNodes(), window.machines(), values);
+        }
+    }
+
+    /** Requests in flight have no outcome yet, so they are in no fraction. */
+    private static void putShares(WindowRequests requests, Map<String, Number> values) {
+        double decided = (double) requests.operations().succeeded() + requests.unserved();
+        if (decided > 0) {
+            values.put("succeededShare", requests.operations().succeeded() / decided);
+            values.put("failedShare", requests.unserved() / decided);
+            values.put("abandonedShare", requests.operations().abandoned() / decided);
+        }
+    }
+}

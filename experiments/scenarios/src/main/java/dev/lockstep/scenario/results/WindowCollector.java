@@ -1,0 +1,120 @@
+package dev.lockstep.scenario.results;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import com.google.common.collect.Ordering;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.ClientMeasure;
+import dev.lockstep.measure.Deadline;
+import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.measure.WindowMeasure;
+import dev.lockstep.scenario.MeasurementWindow;
+import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.scenario.checks.CheckedRun;
+import dev.lockstep.workload.Peak;
+import dev.lockstep.workload.Script;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Sets up the measurement window of a run, and assembles its {@link WindowResult}. */
+public final class WindowCollector {
+    private static final int BUSIEST_NODES = 16;
+
+    private final CheckedRun run;
+    private final WindowBounds bounds;
+    private final WindowMeasure requests;
+    private @Nullable WindowCosts costs;
+
+    WindowCollector(CheckedRun run, ClientMeasure source) {
+        this.run = run;
+        this.bounds = source.bounds();
+        this.requests = new WindowMeasure(
+                source, Deadline.of(Objects.requireNonNullElse(run.scenario().deadline(), Deadline.DEFAULT)));
+    }
+
+    /**
+     * Returns the bounds of a run's window.
+     *
+     * @param warmUp the time before which nothing is measured
+     * @param loadEnd when clients stop invoking operations
+     */
+    static WindowBounds bounds(CheckedRun run, Duration warmUp, Duration loadEnd) {
+        Scenario scenario = run.scenario();
+        MeasurementWindow window = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
+        List<Long> disturbancesNanos = new ArrayList<>();
+        run.plan()
+                .administration()
+                .forEach(action -> disturbancesNanos.add(action.at().toNanos()));
+        Peak.of(scenario.workload(), scenario.duration()).forEach(peak -> disturbancesNanos.add(peak.fromNanos()));
+        boolean isFixed = window.from() != null || scenario.workload() instanceof Script;
+        return new WindowBounds(
+                window.periods(scenario.workload(), warmUp, loadEnd), scenario.groups(), isFixed, 0, disturbancesNanos);
+    }
+
+    /** Starts to measure costs, which only a simulation has. */
+    public void watch(Simulation simulation, IntToLongFunction cpuNanos) {
+        costs = new WindowCosts(run, bounds, requests, simulation, cpuNanos);
+    }
+
+    /** Returns the costs of a simulated run. */
+    public WindowCosts costs() {
+        return Objects.requireNonNull(costs);
+    }
+
+    /**
+     * Returns the window of a run that ended at {@code endNanos}.
+     *
+     * @param lowerBounds receives the names of the metrics whose true value is higher
+     */
+    WindowResult result(long endNanos, ClusterMeasurements cluster, Collection<String> lowerBounds) {
+        WindowMeasure.Outcome outcome = requests.outcome(endNanos, run.scenario()::groupOf);
+        lowerBounds.addAll(outcome.lowerBounds());
+        WindowCosts.Totals totals = costs == null || outcome.isWholeRun() ? null : costs.close();
+        List<NodeUse> nodes = totals == null ? List.of() : totals.nodes();
+        long neededNanos = bounds.neededNanos();
+        boolean isTooShort =
+                outcome.isWholeRun() && neededNanos != Availability.NEVER && neededNanos > outcome.untilNanos();
+        return new WindowResult(
+                outcome.fromNanos() / NANOS_PER_SECOND,
+                outcome.untilNanos() / NANOS_PER_SECOND,
+                outcome.isWholeRun(),
+                isTooShort ? Double.valueOf(Math.ceil(neededNanos / NANOS_PER_SECOND)) : null,
+                outcome.isWholeRun() || bounds.includesStartup(),
+                (run.scenario().window() != null
+                                ? outcome.fromNanos()
+                                : Math.min(outcome.untilNanos(), bounds.firstDisturbanceNanos()))
+                        / NANOS_PER_SECOND,
+                outcome.requests(),
+                totals == null ? new TreeMap<>() : totals.costs(),
+                busiest(nodes),
+                totals == null
+                        ? null
+                        : cluster.machines(nodes, outcome.requests().operationsPerSecond()));
+    }
+
+    private static List<NodeUse> busiest(List<NodeUse> nodes) {
+        SortedSet<NodeUse> busiest = new TreeSet<>(Comparator.comparingInt(NodeUse::node));
+        busiest.addAll(highest(nodes, NodeUse::cpu, BUSIEST_NODES));
+        busiest.addAll(highest(nodes, NodeUse::networkCard, 1));
+        busiest.addAll(highest(nodes, NodeUse::disk, 1));
+        return List.copyOf(busiest);
+    }
+
+    private static List<NodeUse> highest(List<NodeUse> nodes, ToDoubleFunction<NodeUse> use, int count) {
+        return Ordering.from(Comparator.comparingDouble(use).reversed().thenComparingInt(NodeUse::node))
+                .leastOf(nodes, count);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.lockstep.scenario.results;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.kernel.SimulationHooks;
+import dev.lockstep.machine.Traffic;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.measure.WindowMeasure;
+import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.checks.CheckedRun;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sums the counters of a simulation over the measurement window. The driver pauses at {@link #nextSampleNanos} and calls {@link
+ * #sample}. That is no event, so it does not change the fingerprint.
+ */
+public final class WindowCosts {
+    private static final double NANOS_PER_MICRO = 1e3;
+
+    private final WindowBounds bounds;
+    private final WindowMeasure requests;
+    private final Simulation simulation;
+    private final ModeledNetwork network;
+    private final IntToLongFunction cpuNanos;
+    private final int replicas;
+    private final NavigableSet<Long> faultsNanos = new TreeSet<>();
+
+    /** The counters at each closing minus those at each opening; null until the window opens. */
+    private @Nullable Totals totals;
+
+    private boolean isOpen;
+    private long nextSampleNanos;
+
+    WindowCosts(
+            CheckedRun run,
+            WindowBounds bounds,
+            WindowMeasure requests,
+            Simulation simulation,
+            IntToLongFunction cpuNanos) {
+        this.bounds = bounds;
+        this.requests = requests;
+        this.simulation = simulation;
+        this.network = run.network();
+        this.cpuNanos = cpuNanos;
+        this.replicas = run.cluster().replicas();
+        run.plan().faults().faults().forEach(fault -> faultsNanos.add(fault.at().toNanos()));
+        nextSampleNanos = run.cluster().clients() == 0
+                ? Availability.NEVER
+                : bounds.load().startNanos();
+    }
+
+    public long nextSampleNanos() {
+        return nextSampleNanos;
+    }
+
+    /** Reads the counters if the window has opened or closed. All observers must have caught up. */
+    public void sample() {
+        long nowNanos = simulation.nowNanos();
+        if (nowNanos < nextSampleNanos) {
+            // the run has ended early
+            nextSampleNanos = Availability.NEVER;
+            return;
+        }
+        setOpen(bounds.contains(nowNanos));
+        Long faultNanos = totals == null ? faultsNanos.higher(nowNanos) : null;
+        nextSampleNanos =
+                Math.min(bounds.nextChangeNanos(nowNanos), Objects.requireNonNullElse(faultNanos, Availability.NEVER));
+    }
+
+    private void setOpen(boolean open) {
+        if (open != isOpen) {
+            totals = totals == null ? new Totals() : totals;
+            totals.add(open ? -1 : 1);
+            isOpen = open;
+        }
+    }
+
+    /** Returns the totals of a run that has ended, or null if no part of the window was sampled. */
+    @Nullable
+    Totals close() {
+        setOpen(false);
+        return totals == null || totals.nanos == 0 ? null : totals;
+    }
+
+    final class Totals {
+        private final double[] cpu = new double[replicas];
+        private final double[] inbox = new double[replicas];
+        private final double[] nic = new double[replicas];
+        private final double[] disk = new double[replicas];
+        private long nanos;
+        private long successes;
+        private long messages;
+        private long bytes;
+        private long syncs;
+        private long regionLinkNanos;
+
+        private void add(long sign) {
+            long nowNanos = simulation.nowNanos();
+            SimulationHooks hooks = simulation.hooks();
+            Traffic traffic = simulation.traffic();
+            nanos += sign * nowNanos;
+            successes += sign * requests.completions();
+            messages += sign * traffic.messages();
+            bytes += sign * traffic.bytes();
+            regionLinkNanos += sign * network.busiestRegionLinkNanos().orElse(0);
+            for (int node = 0; node < replicas; node++) {
+                cpu[node] += (double) sign * (cpuNanos.applyAsLong(node) - hooks.unfinishedCpuNanos(node, nowNanos));
+                inbox[node] += (double) sign * simulation.inboxNanos(node);
+                nic[node] += sign * network.busierDirectionNanos(node);
+                disk[node] += (double) sign * (simulation.diskNanos(node) - hooks.unfinishedDiskNanos(node, nowNanos));
+                syncs += sign * hooks.syncs(node);
+            }
+        }
+
+        SortedMap<String, Double> costs() {
+            SortedMap<String, Double> costs = new TreeMap<>();
+            if (successes > 0) {
+                costs.put("messagesPerOperation", (double) messages / successes);
+                costs.put("bytesPerOperation", (double) bytes / successes);
+                costs.put("cpuMicrosPerOperation", Arrays.stream(cpu).sum() / NANOS_PER_MICRO / successes);
+                costs.put("fsyncsPerOperation", (double) syncs / successes);
+            }
+            if (network.busiestRegionLinkNanos().isPresent()) {
+                costs.put("regionLinkMaxShare", fraction((double) regionLinkNanos));
+            }
+            return costs;
+        }
+
+        List<NodeUse> nodes() {
+            return IntStream.range(0, replicas)
+                    .mapToObj(node -> new NodeUse(
+                            node,
+                            fraction(cpu[node]),
+                            inbox[node] / nanos,
+                            simulation.longestInbox(node),
+                            fraction(nic[node]),
+                            fraction(disk[node])))
+                    .toList();
+        }
+
+        /** Work is charged in full when it begins, so an interval can get more than its length. */
+        private double fraction(double busyNanos) {
+            return Math.max(0, Math.min(1, busyNanos / nanos));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.lockstep.workload;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import dev.lockstep.node.Internal;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** The intervals in which a workload invokes operations. Each includes its start and excludes its end. */
+@Internal
+public final class LoadPeriods {
+    /** Starts and ends in turn, strictly ascending. */
+    private final long[] boundsNanos;
+
+    private LoadPeriods(long[] boundsNanos) {
+        this.boundsNanos = boundsNanos;
+    }
+
+    /** Returns one period that never ends. */
+    public static LoadPeriods since(Duration start) {
+        return new LoadPeriods(new long[] {start.toNanos(), Long.MAX_VALUE});
+    }
+
+    /** Returns the periods of a workload between two times. */
+    public static LoadPeriods of(Workload workload, Duration from, Duration until) {
+        RangeSet<Long> periods = TreeRangeSet.create();
+        for (Workload phase : workload instanceof Phases several ? several.phases() : List.of(workload)) {
+            long startNanos = Math.max(from.toNanos(), phase.start().toNanos());
+            // a script has no rate, so alone it is measured until the run ends
+            long endNanos =
+                    Math.min(until.toNanos(), workload instanceof Script ? Long.MAX_VALUE : endOfPhaseNanos(phase));
+            if (startNanos < endNanos) {
+                periods.add(Range.closedOpen(startNanos, endNanos));
+            }
+        }
+        return new LoadPeriods(periods.asRanges().stream()
+                .flatMapToLong(period -> LongStream.of(period.lowerEndpoint(), period.upperEndpoint()))
+                .toArray());
+    }
+
+    private static long endOfPhaseNanos(Workload phase) {
+        Duration stop = phase.stop();
+        long stopNanos = stop == null ? Long.MAX_VALUE : stop.toNanos();
+        if (phase instanceof Script script) {
+            return script.last().toNanos() + 1;
+        } else if (phase instanceof Trace trace) {
+            // the last arrival is followed by the mean interval, like every other
+            List<TraceRow> rows = trace.rows();
+            long lastNanos = rows.get(rows.size() - 1).atNanos();
+            long instants = 1
+                    + IntStream.range(1, rows.size())
+                            .filter(row ->
+                                    rows.get(row).atNanos() > rows.get(row - 1).atNanos())
+                            .count();
+            return instants == 1
+                    ? stopNanos
+                    : Math.min(stopNanos, trace.start().toNanos() + lastNanos + lastNanos / (instants - 1));
+        }
+        return stopNanos;
+    }
+
+    public boolean isEmpty() {
+        return boundsNanos.length == 0;
+    }
+
+    /** Returns the start of the first period, or 0. */
+    public long startNanos() {
+        return isEmpty() ? 0 : boundsNanos[0];
+    }
+
+    /** Returns the end of the last period, or 0. */
+    public long endNanos() {
+        return isEmpty() ? 0 : boundsNanos[boundsNanos.length - 1];
+    }
+
+    public boolean contains(long timeNanos) {
+        return boundsUpTo(timeNanos) % 2 == 1;
+    }
+
+    /** Returns the first start or end after a time, or {@link Long#MAX_VALUE}. */
+    public long nextBoundNanos(long timeNanos) {
+        int next = boundsUpTo(timeNanos);
+        return next < boundsNanos.length ? boundsNanos[next] : Long.MAX_VALUE;
+    }
+
+    /** Returns the time under load between two times. */
+    public long nanosBetween(long fromNanos, long untilNanos) {
+        long nanos = 0;
+        for (int i = 0; i < boundsNanos.length; i += 2) {
+            nanos += Math.max(0, Math.min(untilNanos, boundsNanos[i + 1]) - Math.max(fromNanos, boundsNanos[i]));
+        }
+        return nanos;
+    }
+
+    private int boundsUpTo(long timeNanos) {
+        int found = Arrays.binarySearch(boundsNanos, timeNanos);
+        return found < 0 ? -found - 1 : found + 1;
+    }
+}
