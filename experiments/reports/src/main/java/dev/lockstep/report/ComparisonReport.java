@@ -136,9 +136,13 @@ public final class ComparisonReport {
         if (comparison.comparable().isEmpty()) {
             return List.of("No findings: nothing could be compared on equal terms.");
         }
+        if (comparison.comparable().stream().noneMatch(Difference::hasTest)) {
+            return List.of("No findings: no difference could be tested.");
+        }
+        String tested = comparison.comparable().stream().allMatch(Difference::hasTest) ? "" : "tested ";
         List<String> findings = comparison.findings(smallest);
         return findings.isEmpty()
-                ? List.of("No difference of " + Numbers.digits(100 * smallest)
+                ? List.of("No " + tested + "difference of " + Numbers.digits(100 * smallest)
                         + " % or more is significant: either there is none, or detecting it requires more seeds.")
                 : findings;
     }
@@ -186,13 +190,18 @@ public final class ComparisonReport {
         row.add(difference.measure());
         comparison.axes().forEach(axis -> row.add(difference.cell().getOrDefault(axis.path(), "")));
         row.add(difference.arm());
-        row.add(Numbers.of(difference.first()));
-        row.add(Numbers.of(difference.other()));
+        row.add(difference.firstEstimate().meanText(Numbers::of));
+        row.add(difference.otherEstimate().meanText(Numbers::of));
         row.add(Numbers.interval(difference.difference()));
-        row.add(relative == null ? "" : String.format(Locale.ROOT, "%+,.1f", 100 * relative));
+        row.add(
+                relative == null
+                        ? ""
+                        : difference
+                                .difference()
+                                .meanText(mean -> String.format(Locale.ROOT, "%+,.1f", 100 * relative)));
         row.add(bar(difference));
         row.add(effect == null ? "" : String.format(Locale.ROOT, "%+,.2f", effect));
-        row.add(Numbers.probability(difference.probability()));
+        row.add(difference.hasTest() ? Numbers.probability(difference.probability()) : ReportNumbers.NONE);
         row.add(pairing == null ? "" : String.format(Locale.ROOT, "%.1fx", pairing));
         return row.toArray(new String[0]);
     }

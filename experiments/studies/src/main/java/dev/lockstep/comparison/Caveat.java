@@ -1,6 +1,9 @@
 package dev.lockstep.comparison;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.sweep.Estimate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,7 +29,11 @@ public record Caveat(Kind kind, String arm, Map<String, String> cell, String tex
         /** Some pairs of runs lack a metric. With fewer than two complete pairs it is not compared. */
         MISSING_VALUES,
         /** Two versions of Lockstep measured a metric whose definition has been revised. */
-        REVISED_METRIC
+        REVISED_METRIC,
+        /** A mean is only a lower bound, which leaves the sign of the difference open. */
+        LOWER_BOUND,
+        /** The confidence interval of a difference is unreliable, so the difference is not tested. */
+        UNRELIABLE_INTERVAL
     }
 
     public Caveat {
@@ -44,6 +51,33 @@ public record Caveat(Kind kind, String arm, Map<String, String> cell, String tex
                 arm,
                 cell,
                 "the workload of " + arm + " differs from that of " + first + ": " + named + more);
+    }
+
+    /** Returns a caveat for each difference that could not be tested. Those with the same cause share their text. */
+    static List<Caveat> ofUntested(List<Difference> differences) {
+        Map<String, List<Difference>> byCause = new LinkedHashMap<>();
+        differences.stream()
+                .filter(difference -> !difference.hasTest())
+                .forEach(difference -> byCause.computeIfAbsent(cause(difference), unseen -> new ArrayList<>())
+                        .add(difference));
+        List<Caveat> caveats = new ArrayList<>();
+        byCause.forEach((cause, untested) -> {
+            String text = untested.size() + (untested.size() == 1 ? " difference in " : " differences in ")
+                    + untested.stream().map(Difference::measure).distinct().collect(Collectors.joining(", "))
+                    + " not tested: " + cause;
+            for (Difference one : untested) {
+                Kind kind = one.difference().unreliable() == null ? Kind.LOWER_BOUND : Kind.UNRELIABLE_INTERVAL;
+                caveats.add(new Caveat(kind, one.arm(), one.cell(), text));
+            }
+        });
+        return caveats.stream().distinct().toList();
+    }
+
+    private static String cause(Difference untested) {
+        Estimate.Unreliable reason = untested.difference().unreliable();
+        return reason == null
+                ? "a mean is only a lower bound, so either arm may be higher"
+                : "the interval is unreliable, because " + reason.explanation();
     }
 
     /** Returns whether this caveat rules out findings about an arm in a cell or in a slice of the grid. */

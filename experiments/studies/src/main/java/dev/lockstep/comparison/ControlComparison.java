@@ -2,6 +2,7 @@ package dev.lockstep.comparison;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -46,7 +47,7 @@ public final class ControlComparison implements SweepSink {
     @Override
     public void completed(SweepRun run) {
         if (run.result().held()) {
-            Map<String, Number> metrics = RunFigures.of(run.result());
+            Map<String, Observation> metrics = Observation.allOf(run);
             // Throughput is retained because it shows whether a cell had operations.
             metrics.keySet()
                     .removeIf(name -> !measures.contains(name) && !name.equals(RunFigures.OPERATIONS_PER_SECOND));

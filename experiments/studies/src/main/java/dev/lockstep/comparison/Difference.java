@@ -1,7 +1,9 @@
 package dev.lockstep.comparison;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Observation;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param first the baseline's mean over the paired runs
  * @param other this arm's mean over the paired runs
  * @param difference the mean of this arm's value minus the baseline's, over pairs of runs with the same seed
- * @param relative the difference as a fraction of {@code first}; null if {@code first} is 0
+ * @param relative the difference as a fraction of {@code first}; null if {@code first} is 0. It is a bound if
+ *     {@code difference} is one
  * @param effect the effect size: the mean difference divided by the standard deviation of the differences (Cohen's
  *     d_z); null if the differences are constant, or so nearly that it would exceed 10,000
- * @param probability the p-value of a two-sided paired t-test, adjusted for multiple comparisons (Holm, 1979)
+ * @param probability the p-value of a two-sided paired t-test, adjusted for multiple comparisons (Holm, 1979); 1
+ *     unless {@link #hasTest}
  * @param pairing the factor by which the confidence interval would be wider without pairing; null in the same cases
+ * @param firstEstimate {@code first} with its interval, or marked as a lower bound
+ * @param otherEstimate the same for {@code other}
  */
 public record Difference(
         String measure,
@@ -31,13 +37,43 @@ public record Difference(
         @Nullable Double relative,
         @Nullable Double effect,
         double probability,
-        @Nullable Double pairing) {
+        @Nullable Double pairing,
+        Estimate firstEstimate,
+        Estimate otherEstimate) {
 
     /** The significance level. */
     static final double SIGNIFICANCE_LEVEL = 0.05;
 
+    @Internal
     public Difference {
         cell = ImmutableMap.copyOf(cell);
+    }
+
+    /** Creates a difference whose arms have no intervals. */
+    public Difference(
+            String measure,
+            String arm,
+            Map<String, String> cell,
+            double first,
+            double other,
+            Estimate difference,
+            @Nullable Double relative,
+            @Nullable Double effect,
+            double probability,
+            @Nullable Double pairing) {
+        this(
+                measure,
+                arm,
+                cell,
+                first,
+                other,
+                difference,
+                relative,
+                effect,
+                probability,
+                pairing,
+                new Estimate(difference.runs(), first, null, null),
+                new Estimate(difference.runs(), other, null, null));
     }
 
     /**
@@ -47,11 +83,27 @@ public record Difference(
      * @param other the other arm's values, for the same seeds in the same order
      */
     public static Difference of(String measure, String arm, List<Double> first, List<Double> other) {
+        return ofObservations(
+                measure,
+                arm,
+                first.stream().map(Observation::of).toList(),
+                other.stream().map(Observation::of).toList());
+    }
+
+    /** Like {@link #of}, and accounts for lower bounds and unreliable intervals. */
+    @Internal
+    public static Difference ofObservations(
+            String measure, String arm, List<Observation> first, List<Observation> other) {
         PairedSample sample = new PairedSample();
         for (int i = 0; i < first.size(); i++) {
             sample.add(i, first.get(i), other.get(i));
         }
         return sample.difference(measure, arm, Map.of());
+    }
+
+    /** Returns false if the interval is unreliable, or a lower bound leaves the sign of the difference open. */
+    public boolean hasTest() {
+        return difference.unreliable() == null && PairedSample.hasSign(difference.bound(), difference.mean());
     }
 
     /** Returns whether the difference is significant at the 5% level. */
@@ -60,10 +112,34 @@ public record Difference(
     }
 
     Difference renamed(String name) {
-        return new Difference(name, arm, cell, first, other, difference, relative, effect, probability, pairing);
+        return new Difference(
+                name,
+                arm,
+                cell,
+                first,
+                other,
+                difference,
+                relative,
+                effect,
+                probability,
+                pairing,
+                firstEstimate,
+                otherEstimate);
     }
 
     Difference withPValue(double corrected) {
-        return new Difference(measure, arm, cell, first, other, difference, relative, effect, corrected, pairing);
+        return new Difference(
+                measure,
+                arm,
+                cell,
+                first,
+                other,
+                difference,
+                relative,
+                effect,
+                corrected,
+                pairing,
+                firstEstimate,
+                otherEstimate);
     }
 }

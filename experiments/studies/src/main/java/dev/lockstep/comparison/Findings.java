@@ -1,6 +1,7 @@
 package dev.lockstep.comparison;
 
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,29 +66,40 @@ final class Findings {
     /** Describes a difference in a comparison without a grid. */
     private String alone(Difference difference) {
         return subject(difference) + " is " + ranged(List.of(difference)) + " than that of " + comparison.first() + ": "
-                + Numbers.of(difference.other()) + " instead of " + Numbers.of(difference.first()) + ", "
-                + Numbers.interval(difference.difference()) + " (p " + Numbers.probability(difference.probability())
+                + difference.otherEstimate().meanText(Numbers::of) + " instead of "
+                + difference.firstEstimate().meanText(Numbers::of)
+                + (difference.difference().bound() == null ? ", " + Numbers.interval(difference.difference()) : "")
+                + " (p " + Numbers.probability(difference.probability())
                 + ").";
     }
 
     /** Describes an arm whose significant differences all have the same sign. */
     private String oneSided(List<Difference> significant, List<Difference> cells) {
         List<Map<String, String>> others = cells.stream()
-                .filter(one -> sign(one) == 0)
+                .filter(one -> sign(one) == 0 && one.hasTest())
                 .map(Difference::cell)
                 .toList();
-        String where = others.isEmpty() ? "in all " + cells.size() + " cells" : where(significant, others);
+        String where = significant.size() == cells.size()
+                ? "in all " + cells.size() + " cells"
+                : where(significant, others, cells.size());
         String than = Ratios.areMultiples(significant) ? " that of " : " than that of ";
         return subject(cells.get(0)) + " is " + ranged(significant) + than + comparison.first() + " " + where + ".";
     }
 
-    private static String where(List<Difference> significant, List<Map<String, String>> others) {
+    private static String where(List<Difference> significant, List<Map<String, String>> others, int cells) {
+        int untested = cells - significant.size() - others.size();
         boolean areFew = significant.size() <= MAX_NAMED;
         String here = areFew
                 ? "at " + named(significant.stream().map(Difference::cell).toList())
-                : "in " + significant.size() + " of " + (significant.size() + others.size()) + " cells";
-        String there = !areFew && others.size() <= MAX_NAMED ? "at " + named(others) : "in the other " + others.size();
-        return here + ", and not significantly different " + there;
+                : "in " + significant.size() + " of " + cells + " cells";
+        String there = !areFew && others.size() <= MAX_NAMED
+                ? "at " + named(others)
+                : (untested == 0 ? "in the other " : "in ") + others.size();
+        return here
+                + (others.isEmpty() ? "" : ", and not significantly different " + there)
+                + (untested == 0
+                        ? ""
+                        : "; " + untested + (untested == 1 ? " cell was" : " cells were") + " not tested");
     }
 
     private String mixed(List<Difference> higher, List<Difference> lower, int cells) {
@@ -156,7 +168,10 @@ final class Findings {
 
         /** Returns whether {@link #range} shows multiples of the baseline. */
         static boolean areMultiples(List<Difference> differences) {
-            return differences.stream().allMatch(one -> one.first() > 0 && one.other() > 0)
+            return differences.stream()
+                            .allMatch(one -> one.first() > 0
+                                    && one.other() > 0
+                                    && one.difference().bound() != Estimate.Bound.UPPER)
                     && differences.stream().mapToDouble(Ratios::ratio).anyMatch(Ratios::isMultiple);
         }
 
@@ -166,7 +181,8 @@ final class Findings {
          */
         static String range(List<Difference> differences) {
             if (areMultiples(differences)) {
-                return ends(differences.stream().mapToDouble(Ratios::ratio).toArray()) + " times";
+                return atLeast(differences)
+                        + ends(differences.stream().mapToDouble(Ratios::ratio).toArray()) + " times";
             }
             boolean areRelative = differences.stream().noneMatch(one -> one.relative() == null);
             double[] sizes = differences.stream()
@@ -174,13 +190,20 @@ final class Findings {
                             areRelative ? 100 * relative(one) : one.difference().mean())
                     .map(Math::abs)
                     .toArray();
-            return ends(sizes) + (areRelative ? " % " : " ") + word(differences.get(0));
+            return atLeast(differences) + ends(sizes) + (areRelative ? " % " : " ") + word(differences.get(0));
         }
 
         /** Formats a single difference as a percentage. */
         static String percent(Difference difference) {
             Double relative = difference.relative();
-            return (relative == null ? "" : Numbers.digits(100 * Math.abs(relative)) + " % ") + word(difference);
+            return (relative == null
+                            ? ""
+                            : atLeast(List.of(difference)) + Numbers.digits(100 * Math.abs(relative)) + " % ")
+                    + word(difference);
+        }
+
+        private static String atLeast(List<Difference> differences) {
+            return differences.stream().anyMatch(one -> one.difference().bound() != null) ? "at least " : "";
         }
 
         private static String word(Difference difference) {

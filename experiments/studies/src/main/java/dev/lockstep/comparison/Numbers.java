@@ -29,7 +29,9 @@ public final class Numbers {
     /** Formats an estimate as {@code mean ± half-width}. */
     public static String interval(Estimate estimate) {
         Double halfWidth = estimate.halfWidth();
-        return signed(estimate.mean()) + (halfWidth == null ? "" : " ± " + of(halfWidth));
+        return estimate.meanText(Numbers::signed)
+                + (halfWidth == null ? "" : " ± " + of(halfWidth))
+                + estimate.intervalMark();
     }
 
     /** Formats a p-value. */

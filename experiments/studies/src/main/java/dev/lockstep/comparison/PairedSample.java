@@ -1,7 +1,13 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Estimate.Bound;
+import dev.lockstep.sweep.Estimate.Unreliable;
+import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.Observation;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
@@ -16,20 +22,25 @@ final class PairedSample {
     /** An effect size or pairing gain above this says only that the differences are practically constant. */
     private static final double MAX_RATIO = 10_000;
 
-    private final SummaryStatistics first = new SummaryStatistics();
-    private final SummaryStatistics other = new SummaryStatistics();
+    private final MetricSample first = new MetricSample();
+    private final MetricSample other = new MetricSample();
     private final SummaryStatistics differences = new SummaryStatistics();
     private final Map<Long, Double> bySeed = new LinkedHashMap<>();
 
     /** The largest absolute value from which a difference was computed. */
     private double magnitude;
 
-    void add(long seed, double inFirst, double inOther) {
-        magnitude = Math.max(magnitude, Math.max(Math.abs(inFirst), Math.abs(inOther)));
-        first.addValue(inFirst);
-        other.addValue(inOther);
-        differences.addValue(inOther - inFirst);
-        bySeed.put(seed, inOther - inFirst);
+    void add(long seed, Observation inFirst, Observation inOther) {
+        magnitude = Math.max(magnitude, Math.max(Math.abs(inFirst.value()), Math.abs(inOther.value())));
+        first.add(inFirst);
+        other.add(inOther);
+        differences.addValue(inOther.value() - inFirst.value());
+        bySeed.put(seed, inOther.value() - inFirst.value());
+    }
+
+    /** Returns whether neither arm is a lower bound or has an unreliable interval. */
+    boolean isUnmarked() {
+        return bound() == null && first.unreliable() == null && other.unreliable() == null;
     }
 
     /** Returns the difference in differences between this cell and another, over their common seeds. */
@@ -39,7 +50,7 @@ final class PairedSample {
         bySeed.forEach((seed, difference) -> {
             Double there = last.bySeed.get(seed);
             if (there != null) {
-                change.add(seed, difference, there);
+                change.add(seed, Observation.of(difference), Observation.of(there));
             }
         });
         return change;
@@ -60,17 +71,61 @@ final class PairedSample {
         SummaryStatistics exact = withoutRoundingErrors();
         double mean = exact.getMean();
         double deviation = exact.getStandardDeviation();
-        return new Difference(
+        Estimate estimate = marked(Estimate.of(exact));
+        Estimate ofFirst = first.estimate(Metric.Unit.NUMBER);
+        Estimate ofOther = other.estimate(Metric.Unit.NUMBER);
+        boolean isBound = estimate.bound() != null;
+        Difference difference = new Difference(
                 measure,
                 arm,
                 cell,
-                first.getMean(),
-                other.getMean(),
-                Estimate.of(exact),
-                first.getMean() == 0 ? null : (Double) (mean / Math.abs(first.getMean())),
-                ratio(mean, deviation),
-                pValue(mean, deviation),
-                ratio(Math.sqrt(first.getVariance() + other.getVariance()), deviation));
+                ofFirst.mean(),
+                ofOther.mean(),
+                estimate,
+                ofFirst.mean() == 0 || estimate.bound() == Bound.UNKNOWN
+                        ? null
+                        : (Double) (mean / Math.abs(ofFirst.mean())),
+                isBound ? null : ratio(mean, deviation),
+                1,
+                isBound ? null : ratio(Math.sqrt(first.variance() + other.variance()), deviation),
+                ofFirst,
+                ofOther);
+        return difference.hasTest() ? difference.withPValue(pValue(Math.abs(mean) - cliffs(), deviation)) : difference;
+    }
+
+    /**
+     * Gives a difference the marks of its arms. A cliff moves a mean by about its height at most, so a difference that exceeds
+     * the cliffs gets an interval that is wider by their height instead.
+     */
+    private Estimate marked(Estimate plain) {
+        Double halfWidth = plain.halfWidth();
+        if (halfWidth == null || !hasSign(bound(), plain.mean())) {
+            return plain.marked(bound(), null);
+        }
+        for (MetricSample sample : List.of(first, other)) {
+            Unreliable reason = sample.unreliable();
+            if (reason != null && (reason != Unreliable.CLIFF || Math.abs(plain.mean()) <= halfWidth + cliffs())) {
+                return plain.marked(bound(), reason);
+            }
+        }
+        return new Estimate(plain.runs(), plain.mean(), plain.standardDeviation(), halfWidth + cliffs())
+                .marked(bound(), null);
+    }
+
+    private double cliffs() {
+        return first.unsampledCliff() + other.unsampledCliff();
+    }
+
+    private @Nullable Bound bound() {
+        if (first.isLowerBound()) {
+            return other.isLowerBound() ? Bound.UNKNOWN : Bound.UPPER;
+        }
+        return other.isLowerBound() ? Bound.LOWER : null;
+    }
+
+    /** Returns whether a difference would have the same sign without censoring. */
+    static boolean hasSign(@Nullable Bound bound, double mean) {
+        return bound == null || (bound == Bound.LOWER && mean > 0) || (bound == Bound.UPPER && mean < 0);
     }
 
     /** Returns the differences, made exactly equal if only rounding errors separate them. */

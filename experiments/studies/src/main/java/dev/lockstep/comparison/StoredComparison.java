@@ -7,6 +7,7 @@ import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.StoredRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,9 +153,10 @@ public final class StoredComparison {
     }
 
     /** Returns the metrics of a run, deriving the outcome fractions that older sweeps did not store. */
-    private static Map<String, Double> values(StoredRun run) {
-        Map<String, Double> values = new LinkedHashMap<>(run.figures());
-        MetricValues.outcomeShares(run.figures()).forEach(values::putIfAbsent);
+    private static Map<String, Observation> values(StoredRun run) {
+        Map<String, Observation> values = new LinkedHashMap<>(run.observations());
+        MetricValues.outcomeShares(run.figures())
+                .forEach((name, share) -> values.putIfAbsent(name, Observation.of(share)));
         return values;
     }
 

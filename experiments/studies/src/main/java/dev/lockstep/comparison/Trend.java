@@ -40,7 +40,7 @@ public record Trend(
 
     /**
      * Computes a trend from one sample per axis value. Returns empty if a sample has fewer than two pairs, or the first
-     * and last samples share fewer than two seeds.
+     * and last samples share fewer than two seeds, or a sample has a lower bound or an unreliable interval.
      */
     static Optional<Trend> of(
             String measure,
@@ -50,7 +50,7 @@ public record Trend(
             List<String> values,
             List<PairedSample> samples) {
         PairedSample change = samples.get(0).changeTo(samples.get(samples.size() - 1));
-        if (change.pairs() < 2 || samples.stream().anyMatch(sample -> sample.pairs() < 2)) {
+        if (change.pairs() < 2 || samples.stream().anyMatch(sample -> sample.pairs() < 2 || !sample.isUnmarked())) {
             return Optional.empty();
         }
         Difference ends = change.difference(measure, arm, cell);

@@ -18,6 +18,8 @@ final class CellRows {
         headers.addAll(List.of("runs", "violations", "measure", "n", "mean", "standardDeviation", "low95", "high95"));
         headers.add("undecided");
         headers.addAll(more.names());
+        // Appended last, so that the other columns keep their positions.
+        headers.addAll(List.of("bound", "unreliable"));
         List<String> lines = new ArrayList<>();
         lines.add(CsvFile.line(headers));
         for (CellResult cell : result.cells()) {
@@ -52,6 +54,8 @@ final class CellRows {
                                 estimate.high()));
         values.add(result.undecided());
         values.addAll(more);
+        values.add(estimate == null ? null : estimate.bound());
+        values.add(estimate == null ? null : estimate.unreliable());
         return CsvFile.line(values);
     }
 }

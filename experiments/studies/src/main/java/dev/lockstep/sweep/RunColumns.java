@@ -23,7 +23,7 @@ public final class RunColumns {
                     .map(axis -> "DOUBLE")
                     .orElse("VARCHAR");
         }
-        boolean isText = RunsCsvRow.PROVENANCE.contains(column) || column.equals(RunsCsvRow.UNDECIDED);
+        boolean isText = RunsCsvRow.PROVENANCE.contains(column) || RunsCsvRow.ANNOTATIONS.contains(column);
         return INTEGER_COLUMNS.contains(column) ? "BIGINT" : isText ? "VARCHAR" : "DOUBLE";
     }
 }

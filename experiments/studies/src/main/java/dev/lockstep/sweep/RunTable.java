@@ -80,7 +80,7 @@ final class RunTable {
         row.forEach((name, value) -> {
             if (!name.equals(CELL)
                     && !RunsCsvRow.PROVENANCE.contains(name)
-                    && !name.equals(RunsCsvRow.UNDECIDED)
+                    && !RunsCsvRow.ANNOTATIONS.contains(name)
                     && !value.isEmpty()) {
                 metrics.put(name, number(line, name, value));
             }
@@ -93,7 +93,22 @@ final class RunTable {
                 text(row, "fingerprint"),
                 text(row, "violation").isEmpty(),
                 metrics,
-                Splitter.on(' ').omitEmptyStrings().splitToList(text(row, RunsCsvRow.UNDECIDED)));
+                names(row, RunsCsvRow.UNDECIDED),
+                names(row, RunsCsvRow.LOWER_BOUNDS),
+                intervalRisks(line, row));
+    }
+
+    private static List<String> names(Map<String, String> row, String column) {
+        return Splitter.on(' ').omitEmptyStrings().splitToList(text(row, column));
+    }
+
+    private String intervalRisks(int line, Map<String, String> row) {
+        String value = text(row, RunsCsvRow.INTERVAL_RISKS);
+        try {
+            return IntervalRisks.parse(value).text();
+        } catch (NumberFormatException e) {
+            throw refused(line, RunsCsvRow.INTERVAL_RISKS + "=" + value + " must have a number after each colon");
+        }
     }
 
     private static String text(Map<String, String> row, String column) {

@@ -1,6 +1,8 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.check.Undecided;
+import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +31,15 @@ final class RunsCsvRow {
     /** The column that lists undecided checks. Files from older releases lack it. */
     static final String UNDECIDED = "undecided";
 
+    /** The column that lists the metrics whose values are lower bounds. */
+    static final String LOWER_BOUNDS = "lowerBounds";
+
+    /** The column with the run's {@link IntervalRisks}. */
+    static final String INTERVAL_RISKS = "intervalRisks";
+
+    /** The text columns among the metrics. */
+    static final List<String> ANNOTATIONS = List.of(UNDECIDED, LOWER_BOUNDS, INTERVAL_RISKS);
+
     private RunsCsvRow() {}
 
     /** Returns the columns that are known before any run: parameters, provenance, outcome and metrics. */
@@ -40,7 +51,11 @@ final class RunsCsvRow {
         columns.addAll(RunFigures.COMMON);
         columns.addAll(plan.measureNames());
         // Appended last, so that the other columns keep their positions.
-        columns.add(UNDECIDED);
+        List<String> appended =
+                columns.stream().filter(WindowMetrics::isOfWholeRun).toList();
+        appended.forEach(columns::remove);
+        columns.addAll(ANNOTATIONS);
+        columns.addAll(appended);
         return new ArrayList<>(columns);
     }
 
@@ -48,7 +63,11 @@ final class RunsCsvRow {
     static Map<String, @Nullable Object> of(SweepRun run, String lockstepVersion) {
         Cell cell = run.cell();
         RunResult result = run.result();
-        Map<String, @Nullable Object> row = new LinkedHashMap<>(RunFigures.of(result));
+        Map<String, Number> metrics = RunFigures.of(result);
+        Map<String, @Nullable Object> row = new LinkedHashMap<>(metrics);
+        List<String> lowerBounds = LowerBound.namesIn(metrics, List.of());
+        // as plain numbers, which have the same digits on every JDK
+        lowerBounds.forEach(name -> row.put(name, metrics.getOrDefault(name, 0).doubleValue()));
         row.putAll(cell.parameters());
         row.put("cell", cell.index());
         row.put("seed", result.seed());
@@ -60,6 +79,8 @@ final class RunsCsvRow {
         row.put("stopped", result.stopped());
         row.put("violation", result.held() ? null : result.violations().get(0).invariant());
         row.put(UNDECIDED, result.isDecided() || !result.held() ? null : undecided(result));
+        row.put(LOWER_BOUNDS, String.join(" ", lowerBounds));
+        row.put(INTERVAL_RISKS, IntervalRisks.of(cell.scenario(), result).text());
         row.put("events", result.events());
         return row;
     }

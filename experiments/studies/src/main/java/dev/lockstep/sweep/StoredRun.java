@@ -1,6 +1,8 @@
 package dev.lockstep.sweep;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +17,8 @@ import java.util.Map;
  * @param held whether no check failed
  * @param figures the run's metrics by name
  * @param undecided the names of the undecided checks
+ * @param lowerBounds the names of the metrics whose true value is higher
+ * @param intervalRisks the column of that name, from which a comparison decides whether an interval is reliable
  */
 public record StoredRun(
         Map<String, String> parameters,
@@ -24,12 +28,29 @@ public record StoredRun(
         String fingerprint,
         boolean held,
         Map<String, Double> figures,
-        List<String> undecided) {
+        List<String> undecided,
+        List<String> lowerBounds,
+        String intervalRisks) {
 
+    @Internal
     public StoredRun {
         parameters = ImmutableMap.copyOf(parameters);
         figures = ImmutableMap.copyOf(figures);
         undecided = List.copyOf(undecided);
+        lowerBounds = List.copyOf(lowerBounds);
+    }
+
+    /** Creates a run without lower bounds. */
+    public StoredRun(
+            Map<String, String> parameters,
+            long seed,
+            String lockstepVersion,
+            String scenarioHash,
+            String fingerprint,
+            boolean held,
+            Map<String, Double> figures,
+            List<String> undecided) {
+        this(parameters, seed, lockstepVersion, scenarioHash, fingerprint, held, figures, undecided, List.of(), "");
     }
 
     /** Creates a run with no undecided checks. */
@@ -42,5 +63,11 @@ public record StoredRun(
             boolean held,
             Map<String, Double> figures) {
         this(parameters, seed, lockstepVersion, scenarioHash, fingerprint, held, figures, List.of());
+    }
+
+    /** Returns the metrics by name, for aggregation. */
+    @Internal
+    public Map<String, Observation> observations() {
+        return IntervalRisks.parse(intervalRisks).observations(LowerBound.marked(figures, lowerBounds));
     }
 }

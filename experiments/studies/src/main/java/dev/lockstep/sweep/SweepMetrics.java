@@ -3,6 +3,7 @@ package dev.lockstep.sweep;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects the metrics that a sweep or comparison shows. */
@@ -71,7 +73,9 @@ public final class SweepMetrics {
                 throw new InvalidInputException("--measure " + name + " must be a metric of " + first
                         + " and of at least one other arm, but only " + String.join(" and ", having)
                         + (having.size() == 1 ? " has it" : " have it") + "; every protocol has "
-                        + String.join(", ", RunFigures.COMMON));
+                        + RunFigures.COMMON.stream()
+                                .filter(common -> !WindowMetrics.isOfWholeRun(common))
+                                .collect(Collectors.joining(", ")));
             }
         }
     }
@@ -137,6 +141,7 @@ public final class SweepMetrics {
         if (result.plan().choice().experiment() != null) {
             // For an experiment, the metrics of interest are its own.
             found.removeAll(result.plan().metrics().names());
+            found.removeIf(WindowMetrics::isOfWholeRun);
             return List.copyOf(found);
         }
         return Stream.concat(DEFAULTS.stream(), Stream.of(Availability.FRACTION))

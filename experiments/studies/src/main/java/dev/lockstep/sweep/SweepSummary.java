@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /** Aggregates the runs of a sweep incrementally. */
 final class SweepSummary {
@@ -79,7 +78,7 @@ final class SweepSummary {
 
         private final Cell cell;
         private final MetricRegistry metrics;
-        private final Map<String, SummaryStatistics> measures = new LinkedHashMap<>();
+        private final Map<String, MetricSample> measures = new LinkedHashMap<>();
         private long runs;
         private long violations;
         private long undecided;
@@ -99,16 +98,16 @@ final class SweepSummary {
                 return;
             }
             undecided += run.result().isDecided() ? 0 : 1;
-            RunFigures.of(run.result())
-                    .forEach((name, value) -> measures.computeIfAbsent(name, key -> new SummaryStatistics())
-                            .addValue(value.doubleValue()));
+            Observation.allOf(run)
+                    .forEach((name, value) -> measures.computeIfAbsent(name, key -> new MetricSample())
+                            .add(value));
         }
 
         CellResult result() {
             Map<String, Estimate> estimates = new LinkedHashMap<>();
             MetricRegistry reported = metrics.withReported(measures.keySet());
             measures.forEach((name, sample) ->
-                    estimates.put(name, Estimate.ofMetric(reported.require(name).unit(), sample)));
+                    estimates.put(name, sample.estimate(reported.require(name).unit())));
             return new CellResult(cell, runs, violations, estimates, undecided);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.random.Mix;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,16 @@ class FindingsTest {
                 double times = factor.applyAsDouble(Integer.parseInt(nodes), variant);
                 for (int seed = 1; seed <= SEEDS; seed++) {
                     double shared = 100 * (1 + noise(salt, cell, seed, 0));
-                    runs.add(parameters, 0, seed, Map.of("x", shared * (1 + noise(salt, cell, seed, 1) / 20)));
-                    runs.add(parameters, 1, seed, Map.of("x", shared * times * (1 + noise(salt, cell, seed, 2) / 20)));
+                    runs.add(
+                            parameters,
+                            0,
+                            seed,
+                            Map.of("x", Observation.of(shared * (1 + noise(salt, cell, seed, 1) / 20))));
+                    runs.add(
+                            parameters,
+                            1,
+                            seed,
+                            Map.of("x", Observation.of(shared * times * (1 + noise(salt, cell, seed, 2) / 20))));
                 }
             }
         }
@@ -56,7 +65,8 @@ class FindingsTest {
         PairedRuns runs = new PairedRuns(GRID, List.of("a", "b"));
         for (String nodes : GRID.get(0).values()) {
             for (int seed = 1; seed <= SEEDS; seed++) {
-                Map<String, Double> figures = Map.of("x", 100 + noise(salt, seed, nodes.length(), 0));
+                Map<String, Observation> figures =
+                        Map.of("x", Observation.of(100 + noise(salt, seed, nodes.length(), 0)));
                 runs.add(Map.of("nodes", nodes, "variant", "LAN"), 0, seed, figures);
                 runs.add(Map.of("nodes", nodes, "variant", "LAN"), 1, seed, figures);
             }
@@ -138,8 +148,8 @@ class FindingsTest {
         double[][] large = {{10, 15}, {20, 26}, {30, 40}};
         for (int seed = 0; seed < 3; seed++) {
             for (int arm = 0; arm < 2; arm++) {
-                runs.add(Map.of("nodes", "4"), arm, seed, Map.of("x", small[seed][arm]));
-                runs.add(Map.of("nodes", "64"), arm, seed, Map.of("x", large[seed][arm]));
+                runs.add(Map.of("nodes", "4"), arm, seed, Map.of("x", Observation.of(small[seed][arm])));
+                runs.add(Map.of("nodes", "64"), arm, seed, Map.of("x", Observation.of(large[seed][arm])));
             }
         }
         Trend trend = runs.compare(List.of("x"), "0..2").trends().get(0);

@@ -1,0 +1,33 @@
+package dev.lockstep.sweep;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import java.util.Map;
+
+/**
+ * The value of a metric in one run, with what the run shows about the values of other seeds.
+ *
+ * @param isLowerBound whether the true value is higher
+ * @param cliff how far the value can jump if a few more or fewer requests are slow; 0 if it is not next to a cliff
+ * @param dependsOnLeader whether the value depends on the region in which a leader was elected
+ */
+@Internal
+public record Observation(double value, boolean isLowerBound, double cliff, boolean dependsOnLeader) {
+
+    /** Returns a value, which may be a {@link LowerBound}, about whose run nothing else is known. */
+    public static Observation of(Number value) {
+        return new Observation(value.doubleValue(), value instanceof LowerBound, 0, false);
+    }
+
+    /** Returns the metrics of a run by name, in the order of {@link RunFigures}. */
+    public static Map<String, Observation> allOf(Scenario scenario, RunResult result) {
+        return IntervalRisks.of(scenario, result).observations(RunFigures.of(result));
+    }
+
+    /** Returns the metrics of a run of a sweep. */
+    public static Map<String, Observation> allOf(SweepRun run) {
+        return allOf(run.cell().scenario(), run.result());
+    }
+}
