@@ -46,7 +46,7 @@ systems:
       - {preload: {records: 200}}
       - {faults: [byzantine: {node: 0, at: 2s, behaviour: equivocate}]}
       - {faults: [byzantine: {node: 1, at: 2s, lasts: 2s, behaviour: silent}]}
-      - {faults: [byzantine: {node: 0, at: 2s, behaviour: mutate}]}
+      - {faults: [byzantine: {node: 0, at: 2s, behaviour: structural}]}
       - {faults: [byzantine: {node: 0, at: 2s, behaviour: twins}]}
       - {nodes: 130, groups: 1, duration: 1010ms}
   - {protocol: pbft, oneOf: *pbft}
@@ -107,7 +107,7 @@ parts:
     - {costs: {receiveMessage: 200us}}
     - {shuffleTies: true}
     - {pauses: {every: 2s, lasts: 100ms}}
-    - {process: {cores: 2}}
+    - {process: {cores: 2, wakesLate: 10us, replicaWakeUp: 1us, clients: {wakeUp: 1us, callback: 1us}, observers: {wakeUp: 1us, callback: 1us}}}
     - {overrides: [{nodes: [0], disk: {fsync: 10ms}}]}
     - {randomFaults: {from: 1s, healAt: 4s}}
     - {randomFaults: {from: 2s, healAt: 5s, lasts: 300ms}}
@@ -122,9 +122,9 @@ faults:
   - kill: {node: any, at: 2s, lasts: 200ms, every: 1s, times: 2}
   - kill: {machine: 1, at: 2s, lasts: 1s}
   - stop: {node: leader, at: 3s, restartAfter: 1s}
-  - rollingRestart: {at: 2s}
+  - rollingRestart: {at: 1s, downtime: 500ms, gap: 0s}
   - rollingRestart: {at: 2s, downtime: 100ms, gap: 200ms}
-  - reboot: {node: 0, at: 3s}
+  - reboot: {node: 0, at: 3s, takes: 200ms}
   - pause: {node: leader, at: 3s, lasts: 1500ms}
   - pause: {node: leader, group: 1, at: 3s, lasts: 1s}
   - slow: {node: 0, at: 2s, lasts: 1s, cpuFactor: 100, diskFactor: 1000}

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntFile;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.released.Program.Outcome;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.shrink.LastingReplay;
@@ -60,7 +62,8 @@ class ReleaseOracleTest {
     @BeforeEach
     void start() throws IOException {
         Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
-        Project.compileServer(directory, source -> source);
+        // the values of lease renewals contain a space
+        Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
         release = new Program(Files.readString(classPath).strip(), directory);
         current = new Program(System.getProperty("java.class.path"), directory);
     }
@@ -216,7 +219,7 @@ class ReleaseOracleTest {
         JsonNode expected = before.json();
         JsonNode actual = now.json();
         assertThat(now.exitCode())
-                .as("exit code: %s, now %s", expected.at("/violations/0/message"), actual.at("/violations/0/message"))
+                .as("exit code: %s, now %s", expected.path("violations"), actual.path("violations"))
                 .isEqualTo(before.exitCode());
         assertThat(actual.path("fingerprint").asText())
                 .isNotEmpty()
@@ -227,7 +230,17 @@ class ReleaseOracleTest {
         }
         assertThat(Sets.difference(fieldNames(expected, ""), fieldNames(actual, "")))
                 .as("missing fields")
-                .isEmpty();
+                .allMatch(ReleaseOracleTest::mayHaveNoValue);
+    }
+
+    /** Returns whether a field is a metric that still exists, but that is absent from some runs, which a correction may change. */
+    private static boolean mayHaveNoValue(String path) {
+        String name = path.equals("/faultImpacts/recoverySeconds")
+                ? "recoveryMaxSeconds"
+                : path.replaceFirst(".*/measures/([^/]*).*", "$1");
+        Metric metric = MetricRegistry.describe(name);
+        return metric.direction() != Metric.Direction.UNKNOWN
+                && !metric.absence().isEmpty();
     }
 
     private static Set<String> fieldNames(JsonNode node, String path) {
