@@ -109,7 +109,7 @@ class LawsTest {
                             case CPU -> "cpuMaxShare";
                         });
 
-                assertThat(run.result.operationsPerSecond() * demandNanos / 1e9)
+                assertThat(values.applyAsDouble("operationsPerSecond") * demandNanos / 1e9)
                         .as("%s, seed %d", bottleneck, seed)
                         .isPositive()
                         .isLessThanOrEqualTo(utilization);

@@ -33,6 +33,16 @@ class MetricLawsTest {
     }
 
     @Test
+    void everyMetricDeclaresItsInvariance() {
+        assertThat(Protocols.all().stream()
+                        .flatMap(protocol -> new MetricLaws(protocol.name()).covered().stream())
+                        .distinct()
+                        .filter(metric -> Change.declaredBy(metric).isEmpty()))
+                .as("missing from metric-invariance.txt")
+                .isEmpty();
+    }
+
+    @Test
     void aLawDetectsValuesThatViolateIt() {
         assertThat(new Law("2 * a + 1", "=", "7").violation(name -> 3)).isEmpty();
         assertThat(new Law("a", "=", "3.001").violation(name -> 3)).isPresent();

@@ -9,6 +9,8 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.laws.ObservedRun.Event;
 import dev.lockstep.laws.ObservedRun.Transit;
+import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -17,6 +19,8 @@ import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RoleName;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.workload.LoadPeriods;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -49,6 +53,7 @@ final class Quantities implements ToDoubleFunction<String> {
         countEvents();
         putScenario();
         putOperations();
+        putWindow();
         putResources();
         putReplicas();
         putRaft();
@@ -112,11 +117,6 @@ final class Quantities implements ToDoubleFunction<String> {
         values.put("$fastestMillis", onlyIf(latencyMillis.getCount() > 0, latencyMillis.getMin()));
         values.put("$slowestMillis", latencyMillis.getMax());
         values.put(
-                "$ifAllHavePhases",
-                onlyIf(
-                        run.result.phases().stream().allMatch(phase -> phase.operations() == latencyMillis.getCount()),
-                        1));
-        values.put(
                 "$mostSuccessesInASecond",
                 max(run.result.succeededPerSecond().stream().mapToDouble(Long::doubleValue)));
         values.put(
@@ -151,6 +151,46 @@ final class Quantities implements ToDoubleFunction<String> {
             }
         }
         return integral;
+    }
+
+    private void putWindow() {
+        WindowResult window = run.result.window();
+        LoadPeriods load = LoadPeriods.of(
+                scenario.workload(),
+                Duration.ofNanos(window == null ? 0 : Math.round(window.fromSeconds() * 1e9)),
+                Duration.ofNanos(window == null ? 0 : Math.round(window.untilSeconds() * 1e9)));
+        double seconds = onlyIf(!load.isEmpty(), load.nanosBetween(0, run.endNanos) / 1e9);
+        values.put("$windowSeconds", seconds);
+        // counters are read a little late if a triggered fault opens the window
+        values.put("$sampledSeconds", onlyIf(!scenario.faults().hasTrigger(), seconds));
+        values.put("$ifWindowOpened", onlyIf(window != null && !window.wholeRun(), 1));
+        values.put(
+                "$ifAnyDecided",
+                onlyIf(window != null && window.requests().latency().count() > 0, 1));
+        // a run that ends early may do so at the instant of a success
+        values.put("$successesInWindow", onlyIf(run.result.stopped().equals("TIME_LIMIT"), (double)
+                run.events(ClientEvent.Succeeded.class)
+                        .filter(event -> load.contains(event.nanos()))
+                        .count()));
+        Map<Long, Long> starts = run.events(ClientEvent.Invoked.class)
+                .filter(event -> load.contains(event.nanos()))
+                .collect(Collectors.toMap(event -> event.content().operationId(), Event::nanos));
+        values.put(
+                "$slowestInWindowMillis",
+                max(run.events(ClientEvent.Succeeded.class)
+                        .mapToDouble(event -> (event.nanos()
+                                        - starts.getOrDefault(event.content().operationId(), event.nanos()))
+                                / 1e6)));
+        boolean isAllServed =
+                latencyMillis.getCount() == run.result.operations().invoked();
+        values.put("$longestWaitMillis", 1.002 * (isAllServed ? latencyMillis.getMax() : run.endNanos / 1e6));
+        LatencySummary served = window == null
+                ? run.result.latency()
+                : LatencyHistogram.parse(window.requests().latencyHistogram()).summary();
+        values.put("$servedMeanMillis", onlyIf(served.count() > 0, served.meanMillis()));
+        values.put(
+                "$ifAllHavePhases",
+                onlyIf(run.result.phases().stream().allMatch(phase -> phase.operations() == served.count()), 1));
     }
 
     private void putResources() {
