@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.node.Internal;
 import java.util.Map;
 
 /**
@@ -11,12 +12,26 @@ import java.util.Map;
  * @param failed the number of runs that failed a check
  * @param means the mean of each metric over the runs that report it, by name
  * @param partial for each metric that only some runs report, the number of those runs
+ * @param lowerBounds for each metric whose mean is only a lower bound, the number of runs in which its value is one
  */
-public record TrendPoint(String from, long runs, long failed, Map<String, Double> means, Map<String, Long> partial) {
+public record TrendPoint(
+        String from,
+        long runs,
+        long failed,
+        Map<String, Double> means,
+        Map<String, Long> partial,
+        Map<String, Long> lowerBounds) {
 
+    @Internal
     public TrendPoint {
+        lowerBounds = ImmutableMap.copyOf(lowerBounds);
         means = ImmutableMap.copyOf(means);
         partial = ImmutableMap.copyOf(partial);
+    }
+
+    /** Creates a point whose values are all exact. */
+    public TrendPoint(String from, long runs, long failed, Map<String, Double> means, Map<String, Long> partial) {
+        this(from, runs, failed, means, partial, Map.of());
     }
 
     /** Creates a point in which every run reports the same metrics. */
@@ -24,8 +39,10 @@ public record TrendPoint(String from, long runs, long failed, Map<String, Double
         this(from, runs, failed, means, Map.of());
     }
 
-    /** Returns the fraction of runs that report a metric. */
+    /** Returns the fraction of runs that report an exact value of a metric. */
     double coverage(String name) {
-        return means.containsKey(name) ? (double) partial.getOrDefault(name, runs) / runs : 0;
+        return means.containsKey(name)
+                ? (double) (partial.getOrDefault(name, runs) - lowerBounds.getOrDefault(name, 0L)) / runs
+                : 0;
     }
 }

@@ -23,7 +23,7 @@ final class TrendQueries {
 
     /**
      * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
-     * experiment generates the initial state and faults from each seed.
+     * experiment generates the initial state and faults from each seed. A lower bound is never the best value of a search.
      */
     private static final String BATCHES = """
         WITH settings AS (
@@ -52,7 +52,9 @@ final class TrendQueries {
         ), metrics AS (
             SELECT scenario, parameters, clock, hash, period, revision, name,
                 count(*) AS present, sum(value) AS total, min(value) AS low, max(value) AS high
-            FROM wanted JOIN figures USING (run) GROUP BY ALL
+            FROM wanted JOIN figures f USING (run)
+            WHERE NOT (is_search AND EXISTS (FROM figures b WHERE b.run = f.run AND b.name = '$bound' || f.name))
+            GROUP BY ALL
         )
         SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, revision)
         ORDER BY hash, period, revision
@@ -83,6 +85,7 @@ final class TrendQueries {
         HistoryFilter.Condition condition = filter.onRuns();
         String sql = BATCHES.replace("$period", period.name().toLowerCase(Locale.ROOT))
                 .replace("$revision", RunLine.METRICS_REVISION)
+                .replace("$bound", RunLine.LOWER_BOUND)
                 .replace("$filter", condition.sql());
         Map<Label, Map<String, List<Batch>>> labels = new LinkedHashMap<>();
         database.forEach(row -> add(row, labels), sql, condition.values());

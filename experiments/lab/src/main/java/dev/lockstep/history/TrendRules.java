@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.ResourceNoise;
+import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,10 @@ final class TrendRules {
     }
 
     private static void addChange(TrendPoint before, TrendPoint now, Metric measure, List<TrendAlert> alerts) {
-        String name = measure.name();
+        // a period from before the measurement window has only the values of the whole run
+        String name = before.means().containsKey(measure.name())
+                ? measure.name()
+                : WindowMetrics.counterpartOf(measure.name()).orElse(measure.name());
         if (now.coverage(name) < (1 - TOLERANCE) * before.coverage(name)) {
             alerts.add(new TrendAlert(
                     TrendAlert.Rule.MISSING, now.from(), name, now.coverage(name), before.coverage(name)));

@@ -4,7 +4,9 @@ import com.google.common.collect.Maps;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.recording.RunLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,7 +31,7 @@ final class TrendSeries {
     /**
      * Runs of one period that share the definitions of their metrics.
      *
-     * @param revision see {@link dev.lockstep.recording.RunLine#METRICS_REVISION}; 0 for runs that have none
+     * @param revision see {@link RunLine#METRICS_REVISION}; 0 for runs that have none
      * @param events the total events of the runs whose CPU time is known
      */
     record Batch(
@@ -67,8 +69,15 @@ final class TrendSeries {
         List<String> warnings = new ArrayList<>();
         for (Metric metric : watched) {
             if (redefined.contains(metric.name())) {
+                warnings.add(metric.name()
+                        + " was redefined: values that were measured with a different definition are omitted"
+                        + WindowMetrics.counterpartOf(metric.name(), 0)
+                                .map(name -> ", and compared as " + name)
+                                .orElse(""));
+            }
+            if (points.stream().anyMatch(point -> point.lowerBounds().containsKey(metric.name()))) {
                 warnings.add(
-                        "values of " + metric.name() + " that were measured with a different definition are omitted");
+                        metric.name() + " is only a lower bound in some runs, which alerts count as having no value");
             }
             if (metric.direction() == Metric.Direction.UNKNOWN) {
                 warnings.add(metric.name() + " has no registered direction, so CHANGED may mean worse");
@@ -82,9 +91,18 @@ final class TrendSeries {
         Map<String, Values> merged = merged(batches);
         Map<String, Double> means = derived(batches, merged);
         Map<String, Long> partial = new TreeMap<>();
+        Map<String, Long> lowerBounds = new TreeMap<>();
         merged.forEach((name, values) -> {
             double best = metrics.require(name).direction() == Metric.Direction.HIGHER ? values.max() : values.min();
             means.put(name, isSearch ? best : values.sum() / values.runs());
+            long censored = batches.stream()
+                    .filter(batch -> batch.revision() == revision
+                            || metrics.require(name).revision() == 0)
+                    .mapToLong(batch -> (long) sum(batch.values(), RunLine.LOWER_BOUND + name))
+                    .sum();
+            if (!isSearch && censored > 0) {
+                lowerBounds.put(name, censored);
+            }
             if (!isSearch && values.runs() < runs) {
                 partial.put(name, values.runs());
             }
@@ -94,21 +112,32 @@ final class TrendSeries {
                 runs,
                 batches.stream().mapToLong(Batch::failed).sum(),
                 means,
-                partial);
+                partial,
+                lowerBounds);
     }
 
     private Map<String, Values> merged(List<Batch> batches) {
         Map<String, Values> merged = new TreeMap<>();
         for (Batch batch : batches) {
             batch.values().forEach((name, values) -> {
+                if (name.startsWith(RunLine.LOWER_BOUND)) {
+                    return;
+                }
                 if (isComparable(batch, metrics.require(name), values)) {
                     merged.merge(name, values, Values::plus);
                 } else {
                     redefined.add(name);
+                    WindowMetrics.counterpartOf(name, 0)
+                            .filter(counterpart -> predatesWindow(batch))
+                            .ifPresent(counterpart -> merged.merge(counterpart, values, Values::plus));
                 }
             });
         }
         return merged;
+    }
+
+    private static boolean predatesWindow(Batch batch) {
+        return batch.values().keySet().stream().noneMatch(WindowMetrics::isOfWholeRun);
     }
 
     /**
@@ -139,10 +168,12 @@ final class TrendSeries {
             derived.put(TrendRules.ERROR_SHARE, errors / (errors + others));
             // older runs did not store all of these fractions
             derived.putAll(shares);
+            if (batches.stream().anyMatch(batch -> batch.revision() != revision || !predatesWindow(batch))) {
+                // the counts cover the whole run
+                derived.keySet().removeIf(WindowMetrics::dependsOnWindow);
+            }
             if (batches.stream().anyMatch(batch -> batch.revision() != revision)) {
-                // this metric includes overdue operations, which older runs did not count
-                derived.remove("failedShare");
-                redefined.add("failedShare");
+                shares.keySet().stream().filter(WindowMetrics::dependsOnWindow).forEach(redefined::add);
             }
         }
         return derived;

@@ -64,7 +64,8 @@ public final class TrendReport {
         for (TrendPoint point : trend.points()) {
             List<String> cells = new ArrayList<>(
                     List.of(point.from(), ReportNumbers.integer(point.runs()), ReportNumbers.integer(point.failed())));
-            measures.forEach(measure -> cells.add(format(point.means().get(measure))
+            measures.forEach(measure -> cells.add((point.lowerBounds().containsKey(measure) ? ReportNumbers.ABOVE : "")
+                    + format(point.means().get(measure))
                     + ReportNumbers.coverage(point.partial().getOrDefault(measure, point.runs()), point.runs())));
             table.row(cells.toArray(new String[0]));
         }
@@ -104,7 +105,11 @@ public final class TrendReport {
 
     private String bars(String measure) {
         List<@Nullable Double> values = new ArrayList<>();
-        trend.points().forEach(point -> values.add(point.means().get(measure)));
+        trend.points()
+                .forEach(point -> values.add(
+                        point.lowerBounds().containsKey(measure)
+                                ? null
+                                : point.means().get(measure)));
         return Sparkline.of(values);
     }
 

@@ -108,7 +108,9 @@ public final class TrendsPage {
         List<Series> series = new ArrayList<>();
         for (Percentile percentile : PERCENTILES) {
             double[] values = points.stream()
-                    .mapToDouble(point -> point.means().getOrDefault(percentile.metric, Double.NaN))
+                    .mapToDouble(point -> point.lowerBounds().containsKey(percentile.metric)
+                            ? Double.NaN
+                            : point.means().getOrDefault(percentile.metric, Double.NaN))
                     .toArray();
             long present = Arrays.stream(values).filter(Double::isFinite).count();
             if (present > 0) {

@@ -42,14 +42,14 @@ class TrendQueriesTest {
             database.execute("UPDATE stored.run SET finished_at = TIMESTAMP '2020-01-01' WHERE" + FIRST_RUN);
             database.execute("DELETE FROM stored.figure WHERE name = 'metricsRevision' AND" + FIRST_RUN);
             database.execute("UPDATE stored.figure SET value = 9 WHERE name = 'downtimeSeconds' AND NOT" + FIRST_RUN);
-            database.execute("DELETE FROM stored.figure WHERE name = 'latencyP99Millis' AND run LIKE '%/2'");
+            database.execute("DELETE FROM stored.figure WHERE name = 'messages' AND run LIKE '%/2'");
         }
-        Trend trend = trends("downtimeSeconds", "latency.p99").get(0);
+        Trend trend = trends("downtimeSeconds", "messages").get(0);
 
         assertThat(trend.alerts())
                 .extracting(alert -> alert.rule() + " " + alert.measure())
-                .containsExactly("MISSING latencyP99Millis");
-        assertThat(trend.points().get(1).partial()).containsEntry("latencyP99Millis", 1L);
+                .containsExactly("MISSING messages");
+        assertThat(trend.points().get(1).partial()).containsEntry("messages", 1L);
         assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
     }
 
@@ -68,6 +68,43 @@ class TrendQueriesTest {
 
         assertThat(trend.alerts()).isEmpty();
         assertThat(trend.warnings()).hasSize(2).allMatch(warning -> warning.contains("different definition"));
+    }
+
+    @Test
+    void anOldPeriodIsComparedWithTheValuesOfWholeRuns() {
+        recordTwoPeriods(
+                "UPDATE stored.figure SET value = 6 WHERE name = 'metricsRevision' AND" + FIRST_RUN,
+                "DELETE FROM stored.figure WHERE name LIKE 'wholeRun.%' AND" + FIRST_RUN,
+                "UPDATE stored.figure SET value = 0.5 WHERE name = 'succeededShare' AND NOT" + FIRST_RUN,
+                "UPDATE stored.figure SET value = 900 WHERE name = 'wholeRun.latencyP50Millis'");
+
+        Trend trend = trends("succeeded", "latency.p50").get(0);
+
+        assertThat(trend.alerts())
+                .extracting(alert -> alert.rule() + " " + alert.measure())
+                .containsExactly("WORSE wholeRun.latencyP50Millis");
+        assertThat(trend.warnings()).hasSize(2).allMatch(warning -> warning.contains("redefined"));
+    }
+
+    @Test
+    void aValueThatBecomesALowerBoundIsAnAlert() {
+        recordTwoPeriods(
+                "UPDATE stored.figure SET name = 'lowerBound.latencyP99Millis', value = 1 WHERE name = 'bytes' AND NOT"
+                        + FIRST_RUN);
+
+        Trend trend = trends("latency.p99").get(0);
+
+        assertThat(trend.alerts()).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.MISSING);
+        assertThat(trend.points().get(1).lowerBounds()).containsOnlyKeys("latencyP99Millis");
+    }
+
+    private void recordTwoPeriods(String... edits) {
+        record("nodes: 3", "nodes: 3");
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute("UPDATE stored.run SET finished_at = TIMESTAMP '2020-01-01' WHERE" + FIRST_RUN);
+            List.of(edits).forEach(database::execute);
+        }
     }
 
     private void record(String... variants) {

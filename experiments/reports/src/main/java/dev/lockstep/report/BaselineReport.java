@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.bench.CaseComparison;
 import dev.lockstep.bench.Change;
 import dev.lockstep.bench.MetricNote;
+import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.cost.CostComparison;
@@ -14,6 +15,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.protocol.LowerBound;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,13 @@ public final class BaselineReport {
         this.realCases = List.copyOf(realCases);
         this.version = version;
         this.costs = costs;
+    }
+
+    /** Names the changed defaults and cases, and returns this report. */
+    @Internal
+    public BaselineReport with(SuiteChanges suite) {
+        changes.addAll(SuiteChangeFacts.of(suite));
+        return this;
     }
 
     /** Names the runtime revisions of both sides if they differ, and returns this report. */
@@ -87,8 +96,10 @@ public final class BaselineReport {
         Report report = new Report(Report.RESULT).banner(new Verdict(tone(), outcome()));
         report.table(table()).table(costs()).gap().add(notes()).prose(summary()).section("Changes");
         for (CaseComparison one : cases) {
-            List<Difference> differences =
-                    one.changes().stream().map(Change::difference).toList();
+            List<Difference> differences = one.changes().stream()
+                    .map(Change::difference)
+                    .filter(difference -> lowerBounds(one, difference) == null)
+                    .toList();
             report.charts(() -> ArmCharts.forest(
                     one.name(),
                     differences,
@@ -111,32 +122,49 @@ public final class BaselineReport {
                 .text("");
         for (CaseComparison one : cases) {
             table.row(row(one.name(), behaviour(one), "", "", "", "", remark(one)));
-            for (Change change : one.changes()) {
-                Difference difference = change.difference();
-                table.row(row(
-                        "",
-                        "",
-                        difference.measure(),
-                        ReportNumbers.of(difference.first()),
-                        ReportNumbers.of(difference.other()),
-                        relative(difference),
-                        remark(one, change)));
-            }
-            for (MetricNote note : one.notes()) {
-                boolean isMissing = note.kind() == MetricNote.Kind.MISSING;
-                if (isMissing || note.kind() == MetricNote.Kind.PARTIAL) {
-                    table.row(row(
-                            "",
-                            "",
-                            note.measure(),
-                            coverage(note.before(), one),
-                            coverage(note.now(), one),
-                            "",
-                            isMissing ? "WORSE: missing" : ""));
-                }
-            }
+            one.changes().forEach(change -> table.row(changeRow(one, change)));
+            one.notes().stream()
+                    .filter(note -> note.losesValues() || note.kind() == MetricNote.Kind.PARTIAL)
+                    .forEach(note -> table.row(noteRow(one, note)));
         }
         return table;
+    }
+
+    /** The size and the direction of a change are unknown if a side is a lower bound. */
+    private static Cell[] changeRow(CaseComparison one, Change change) {
+        Difference difference = change.difference();
+        MetricNote bounds = lowerBounds(one, difference);
+        return row(
+                "",
+                "",
+                difference.measure(),
+                ReportNumbers.of(LowerBound.when(bounds != null && bounds.before() < one.seeds(), difference.first())),
+                ReportNumbers.of(LowerBound.when(bounds != null && bounds.now() < one.seeds(), difference.other())),
+                bounds == null ? relative(difference) : "",
+                remark(one, change));
+    }
+
+    private static @Nullable MetricNote lowerBounds(CaseComparison one, Difference difference) {
+        return one.notes().stream()
+                .filter(note -> note.kind() == MetricNote.Kind.LOWER_BOUND
+                        && note.measure().equals(difference.measure()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Cell[] noteRow(CaseComparison one, MetricNote note) {
+        if (note.kind() == MetricNote.Kind.LOWER_BOUND) {
+            return row(
+                    "", "", note.measure(), note.before() + " exact", note.now() + " exact", "", "WORSE: lower bound");
+        }
+        return row(
+                "",
+                "",
+                note.measure(),
+                coverage(note.before(), one),
+                coverage(note.now(), one),
+                "",
+                note.losesValues() ? "WORSE: missing" : "");
     }
 
     private static String coverage(int seeds, CaseComparison one) {
@@ -221,7 +249,16 @@ public final class BaselineReport {
                 "busy",
                 "other processes interfered with the baseline or with these runs; repeat on an idle machine");
         addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
-        addNote(notes, MetricNote.Kind.REDEFINED, "redefined", "not compared until the baseline is saved again");
+        addNote(
+                notes,
+                MetricNote.Kind.REDEFINED,
+                "redefined",
+                "compared only as wholeRun.NAME, where that exists, until the baseline is saved again");
+        addNote(
+                notes,
+                MetricNote.Kind.LOWER_BOUND,
+                "bounds",
+                "a run ended before the wait that these measure, so their change is unknown");
         addNote(
                 notes,
                 MetricNote.Kind.UNKNOWN_DIRECTION,
@@ -238,7 +275,16 @@ public final class BaselineReport {
 
     /** Returns whether a metric is worse on average, but not significantly, or could not be measured reliably. */
     private boolean isInconclusive() {
-        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty() || hasInterference();
+        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty() || hasInterference() || hasUnratedMetrics();
+    }
+
+    /** Returns whether a redefinition or a lower bound could hide a regression in a case whose runs have changed. */
+    private boolean hasUnratedMetrics() {
+        return cases.stream()
+                .filter(one -> one.same() < one.seeds())
+                .anyMatch(one -> one.notes().stream()
+                        .anyMatch(note -> note.kind() == MetricNote.Kind.REDEFINED
+                                || (note.kind() == MetricNote.Kind.LOWER_BOUND && note.now() < one.seeds())));
     }
 
     private boolean hasInterference() {
@@ -253,6 +299,7 @@ public final class BaselineReport {
                 ? "no case is worse"
                 : "no significant regression, but INCONCLUSIVE without more seeds: " + String.join(", ", open);
         return (worse == 0 ? none : "WORSE in " + worse + " of " + cases.size() + " cases")
+                + (worse == 0 && hasUnratedMetrics() ? "; INCONCLUSIVE for redefined metrics and lower bounds" : "")
                 + (hasInterference() ? "; timings are INCONCLUSIVE, because other processes interfered" : "")
                 + (hasHigherCosts() ? "; EVENTS COST MORE" : "");
     }

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.WindowResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The metrics that describe the measurement window. Each has a counterpart for the whole run, whose name has a prefix. */
@@ -42,6 +43,24 @@ public final class WindowMetrics {
     /** Returns whether a metric is the counterpart of another for the whole run. Reports show these only on request. */
     public static boolean isOfWholeRun(String name) {
         return name.startsWith(WHOLE_RUN);
+    }
+
+    /** Returns the name of a metric's counterpart for the whole run, if it has one. */
+    public static Optional<String> counterpartOf(String name) {
+        return NAMES.contains(name) ? Optional.of(WHOLE_RUN + name) : Optional.empty();
+    }
+
+    /** Returns the name of a metric's counterpart, if that has the definition which the metric had in this revision. */
+    public static Optional<String> counterpartOf(String name, int revision) {
+        int lastWithoutWindow = name.equals("failedShare") || name.equals("networkCardMaxShare") ? 1 : 0;
+        return revision == lastWithoutWindow ? counterpartOf(name) : Optional.empty();
+    }
+
+    /** Returns whether a metric has another meaning in a result without a window. */
+    public static boolean dependsOnWindow(String name) {
+        return NAMES.contains(name)
+                || name.matches(
+                        "steadyLatency.+|phase.+(MeanMillis|Share)|operationsPerSecondHeld|throughputVariation");
     }
 
     /** Returns the counterparts of those metrics that have one. They depend on the length of the run, so none is better or worse. */

@@ -2,7 +2,10 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
+import dev.lockstep.bench.BaselineRerun;
+import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.CaseComparison;
+import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.OptionValues;
@@ -68,6 +71,12 @@ public final class BaselineCompareCommand extends Subcommand {
             description = "Tolerated regression of a metric or of the CPU time per event. Default: 5%%.")
     private String threshold = "";
 
+    @Option(
+            names = "--suite",
+            paramLabel = "FILE",
+            description = "Take the scenarios from this suite, and name the cases that were added, removed or edited.")
+    private @Nullable String suite;
+
     @Mixin
     private Workers workers = new Workers();
 
@@ -81,12 +90,21 @@ public final class BaselineCompareCommand extends Subcommand {
     @Override
     protected int execute() {
         double allowed = OptionValues.fraction("--tolerance", threshold);
-        Baseline baseline = BaselineLocation.of(name, session).read();
+        Baseline stored = BaselineLocation.of(name, session).read();
+        BaselineRerun rerun = suite == null
+                ? BaselineRerun.of(stored)
+                : BaselineRerun.of(stored, BenchSuite.read(suite).withoutAlone());
+        Baseline baseline = rerun.baseline();
         BaselineComparison comparison = new BaselineComparison(baseline, allowed);
-        CostCheck costs = new CostCheck(session, baseline.costs(), repeat(baseline.costs()), allowed);
-        SweepExecution execution = baseline.arms().prepare(Seeds.parse(baseline.seeds()), workers.count());
+        int repeat = repeat(baseline.costs());
+        if (repeat > 0 && !rerun.changes().hasSameCases()) {
+            throw new InvalidInputException("--repeat must be 0, as the CPU measurements of " + name
+                    + " include cases that " + suite + " edits or removes");
+        }
+        CostCheck costs = new CostCheck(session, baseline.costs(), repeat, allowed);
+        SweepExecution execution = rerun.arms().prepare(Seeds.parse(baseline.seeds()), workers.count());
 
-        BaselineOutput output = new BaselineOutput(baseline, comparison, execution, costs);
+        BaselineOutput output = new BaselineOutput(baseline, rerun.changes(), comparison, execution, costs);
         return new SweepSession(session, execution, output, Thresholds.none(), null).run(name);
     }
 
@@ -101,7 +119,11 @@ public final class BaselineCompareCommand extends Subcommand {
 
     /** Compares the new runs with those of the baseline. */
     private record BaselineOutput(
-            Baseline baseline, BaselineComparison comparison, SweepExecution execution, CostCheck costs)
+            Baseline baseline,
+            SuiteChanges changes,
+            BaselineComparison comparison,
+            SweepExecution execution,
+            CostCheck costs)
             implements SweepOutput {
 
         @Override
@@ -138,6 +160,7 @@ public final class BaselineCompareCommand extends Subcommand {
         private BaselineReport report() {
             return new BaselineReport(
                             comparison.cases(), baseline.realCases(), baseline.lockstepVersion(), costs.comparison())
+                    .with(changes)
                     .acrossRevisions(
                             baseline.runtimeRevisions(), execution.plan().runtimeRevisions());
         }
@@ -152,6 +175,7 @@ public final class BaselineCompareCommand extends Subcommand {
             json.put("complete", result.isComplete());
             json.put("regression", !isGood());
             json.put("cases", comparison.cases());
+            json.put("suiteChanges", changes);
             json.put("realCases", baseline.realCases());
             SweepLines.putChecks(json, result);
             json.put("costs", costs.comparison());

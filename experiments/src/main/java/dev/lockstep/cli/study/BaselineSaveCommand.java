@@ -57,7 +57,7 @@ public final class BaselineSaveCommand extends Subcommand {
         SweepExecution execution = selection.execution(suite);
 
         BenchOutput bench = new BenchOutput(suite, execution, Spawning.measure(suite), selection::rerunArguments, null);
-        BaselineSaveOutput output = new BaselineSaveOutput(session, execution, bench, place, repeat);
+        BaselineSaveOutput output = new BaselineSaveOutput(session, execution, suite, bench, place, repeat);
         return new SweepSession(session, execution, output, Thresholds.none(), null).run(selection.name());
     }
 
@@ -79,13 +79,14 @@ public final class BaselineSaveCommand extends Subcommand {
         BaselineSaveOutput(
                 CommandSession session,
                 SweepExecution execution,
+                BenchSuite suite,
                 BenchOutput bench,
                 BaselineLocation place,
                 int repeat) {
             this.session = session;
             this.execution = execution;
             this.bench = bench;
-            this.recorder = new BaselineRecorder(execution.plan());
+            this.recorder = new BaselineRecorder(execution.plan(), suite);
             this.place = place;
             this.repeat = repeat;
         }

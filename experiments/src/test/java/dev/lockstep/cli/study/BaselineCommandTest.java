@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.RuntimeRevision;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,17 +51,71 @@ class BaselineCommandTest {
         assertThat(same.out)
                 .containsPattern("quick-echo +unchanged")
                 .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
-        // what was kept is of a network that was faster than the one that is there now
+        // as if the default network had become slower
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"mesh\":{\"delay\":\"", "\"mesh\":{\"delay\":\"9"));
+        Files.writeString(
+                file,
+                text.replace(
+                        "\"written\":{", "\"written\":{\"network\":{\"topology\":{\"mesh\":{\"delay\":\"9ms\"}}},"));
         Output worse = execute("baseline", "compare", file.toString());
         assertThat(worse.exitCode).isEqualTo(1);
         assertThat(worse.out)
                 .containsPattern("quick-echo +changed with 3 of 3 seeds")
                 .containsPattern("latencyP50Millis .* WORSE")
+                .containsPattern("default +network.topology.mesh.delay was .* and is now 9ms: quick-echo")
                 .contains("WORSE in 1");
         JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file.toString(), "--json").out);
         assertThat(json.get("regression").booleanValue()).isTrue();
+    }
+
+    @Test
+    void anEditedSuiteNamesItsAddedRemovedAndEditedCases() throws IOException {
+        String file = folder.resolve("baseline.json").toString();
+        String one = SUITE.replace("cases:\n", "");
+        Files.writeString(Path.of(suite), SUITE + one.replace("quick-echo", "former"));
+        execute("baseline", "save", file, "--suite", suite, "--seeds", "1");
+        assertThat(execute("baseline", "compare", file, "--suite", suite).out)
+                .contains("2 of 2 cases have unchanged")
+                .doesNotContain("edited", "default", "runtime ");
+
+        Files.writeString(
+                Path.of(suite),
+                SUITE.replace("quick-echo", "fresh")
+                        + one.replace("nodes: 3", "network: {topology: {mesh: {delay: 9ms}}}, nodes: 3"));
+        Output edited = execute("baseline", "compare", file, "--suite", suite);
+        assertThat(edited.exitCode).isEqualTo(1);
+        assertThat(edited.out)
+                .containsPattern("added .*: fresh")
+                .containsPattern("removed .*: former")
+                .containsPattern("edited +network.* now 9ms: quick-echo")
+                .contains("WORSE in 1 of 1");
+
+        Files.writeString(Path.of(suite), SUITE.replace("quick-echo", "fresh"));
+        assertMistake("--suite must have a case of the baseline", "baseline", "compare", file, "--suite", suite);
+    }
+
+    @Test
+    void differentRuntimeRevisionsAreNamed() throws IOException {
+        Path file = folder.resolve("baseline.json");
+        execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1");
+        Files.writeString(file, Files.readString(file).replaceAll("\"runtimeRevision\":\\d+", "\"runtimeRevision\":4"));
+
+        assertThat(execute("baseline", "compare", file.toString()).out)
+                .containsPattern("runtime .*4 in the baseline, .*" + RuntimeRevision.LATEST + " now");
+    }
+
+    @Test
+    void theValuesOfIgnoredSettingsAreNotStored() throws IOException {
+        Path file = folder.resolve("baseline.json");
+        Files.writeString(
+                Path.of(suite),
+                SUITE.replace("protocol: echo", "preset: etcd, settings: {initial-cluster-token: hunter2}"));
+        execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1");
+
+        assertThat(file).content().contains("initial-cluster-token").doesNotContain("hunter2");
+        assertThat(execute("baseline", "compare", file.toString()).out)
+                .contains("1 of 1 cases have unchanged")
+                .doesNotContain("is now");
     }
 
     @Test
@@ -86,12 +141,12 @@ class BaselineCommandTest {
         Path file = folder.resolve("baseline.json");
         execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1..2");
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"formatVersion\":3", "\"formatVersion\":99"));
+        Files.writeString(file, text.replace("\"formatVersion\":4", "\"formatVersion\":99"));
         assertMistake("has formatVersion=99, written by lockstep ", "baseline", "compare", file.toString());
         Files.writeString(file, text.replace("\"protocol\":\"echo\"", "\"protocol\":\"ehco\""));
         assertMistake("case quick-echo: protocol=ehco", "baseline", "compare", file.toString());
         Files.writeString(
-                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":3", "\"formatVersion\":1"));
+                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":4", "\"formatVersion\":1"));
         assertThat(execute("baseline", "compare", file.toString()).exitCode).isZero();
         assertMistake(
                 "has no CPU measurements to compare with", "baseline", "compare", file.toString(), "--repeat", "5");

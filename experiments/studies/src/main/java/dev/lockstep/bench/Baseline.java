@@ -38,8 +38,8 @@ public record Baseline(
         @Nullable Costs costs,
         @Internal @Nullable Integer runtimeRevision) {
 
-    /** Version 2 added costs, and version 3 added metric revisions. */
-    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 3);
+    /** Version 2 added costs, version 3 metric revisions, and version 4 written scenarios and lower bounds. */
+    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 4);
 
     /**
      * Validates the cases.
@@ -125,14 +125,13 @@ public record Baseline(
                 .toList();
     }
 
-    /** Returns the scenarios of the baseline, ready to be run again. */
+    /** Returns the scenarios of the baseline with the current defaults, ready to be run again. */
     public Arms arms() {
         Arms arms = new Arms();
-        boolean hasRevisions = cases.stream().anyMatch(one -> StoredRevision.isIn(one.scenario()));
+
         for (BaselineCase one : cases) {
-            JsonNode scenario = hasRevisions ? one.scenario() : StoredRevision.read(one.scenario(), lockstepVersion);
             try {
-                Scenario bound = ScenarioTree.ofStored(scenario).bind();
+                Scenario bound = scenarioOf(one);
                 if (one.ranInRealTime()) {
                     arms.addReal(one.name(), bound, one.wasProbed());
                 } else {
@@ -143,5 +142,26 @@ public record Baseline(
             }
         }
         return arms;
+    }
+
+    /** Returns the scenario with which a case is rerun. A runtime revision that the baseline has pinned still applies. */
+    Scenario scenarioOf(BaselineCase one) {
+        JsonNode written = one.written();
+        if (written == null) {
+            boolean hasRevisions = cases.stream().anyMatch(other -> StoredRevision.isIn(other.scenario()));
+            return ScenarioTree.ofStored(
+                            hasRevisions ? one.scenario() : StoredRevision.read(one.scenario(), lockstepVersion))
+                    .bind();
+        }
+        List<String> pinned = StoredRevision.isIn(one.scenario())
+                ? List.of(ScenarioTree.REVISION + "=" + one.scenario().get(ScenarioTree.REVISION))
+                : List.of();
+        return ScenarioTree.of(written).with(pinned).bind().toBuilder()
+                .name(one.name())
+                .build();
+    }
+
+    Baseline withCases(List<BaselineCase> kept) {
+        return new Baseline(format, formatVersion, lockstepVersion, seeds, kept, costs, runtimeRevision);
     }
 }

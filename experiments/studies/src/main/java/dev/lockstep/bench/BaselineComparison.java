@@ -45,8 +45,15 @@ public final class BaselineComparison implements SweepSink {
     @Override
     public void completed(SweepRun run) {
         int index = caseOf(run.cell());
-        if (index < runs.size()) {
+        if (index >= runs.size()) {
+            return;
+        }
+        // a case that was added to the suite must not replace the one whose position it has
+        if (baseline.cases().get(index).name().equals(run.cell().scenario().name())) {
             runs.get(index).put(run.result().seed(), BaselineRecorder.of(run));
+            metrics.put(index, MetricRegistry.of(run.cell().scenario()));
+        } else {
+            runs.get(index).putIfAbsent(run.result().seed(), BaselineRecorder.of(run));
             metrics.computeIfAbsent(index, first -> MetricRegistry.of(run.cell().scenario()));
         }
     }

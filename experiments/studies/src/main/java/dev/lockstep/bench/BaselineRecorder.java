@@ -1,7 +1,9 @@
 package dev.lockstep.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.StoredRevision;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +29,15 @@ public final class BaselineRecorder implements SweepSink {
     private final SweepPlan plan;
     private final List<List<BaselineRun>> runs = new ArrayList<>();
 
-    /** Creates a recorder for a sweep over {@link BenchSuite#arms}. */
+    private final Map<String, JsonNode> written = new TreeMap<>();
+
+    /** Creates a recorder for a sweep over the suite's {@link BenchSuite#arms}. Reruns use the defaults of their own time. */
+    public BaselineRecorder(SweepPlan plan, BenchSuite suite) {
+        this(plan);
+        suite.cases().forEach(one -> written.put(one.name(), one.storable()));
+    }
+
+    /** Creates a recorder whose baseline fixes every field of the scenarios, so that reruns miss a changed default. */
     public BaselineRecorder(SweepPlan plan) {
         this.plan = plan;
         plan.cells().forEach(cell -> runs.add(new ArrayList<>()));
@@ -52,7 +63,8 @@ public final class BaselineRecorder implements SweepSink {
                                 cell.scenario(),
                                 threaded.contains(cell.scenario().protocol())),
                         runs.get(cell.index()),
-                        revisions(cell.scenario()))));
+                        revisions(cell.scenario()),
+                        written.get(cell.scenario().name()))));
         return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty());
     }
 
@@ -78,8 +90,13 @@ public final class BaselineRecorder implements SweepSink {
 
     static BaselineRun of(SweepRun run) {
         SortedMap<String, Double> metrics = new TreeMap<>();
-        RunFigures.of(run.result()).forEach((name, value) -> metrics.put(name, value.doubleValue()));
+        Map<String, Number> values = RunFigures.of(run.result());
+        values.forEach((name, value) -> metrics.put(name, value.doubleValue()));
         return new BaselineRun(
-                run.result().seed(), run.result().fingerprint(), run.result().held(), metrics);
+                run.result().seed(),
+                run.result().fingerprint(),
+                run.result().held(),
+                metrics,
+                LowerBound.namesIn(values, List.of()));
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.RealArms;
@@ -116,6 +117,13 @@ public record BenchCase(
         } catch (InvalidInputException e) {
             throw new InvalidInputException("case " + name + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the scenario as it was written, with the contents of the files that it names and without secrets. */
+    JsonNode storable() {
+        return Presets.redacted(
+                ScenarioTree.of(scenario).toSelfContainedJson(),
+                scenario.path(Presets.PRESET).asText());
     }
 
     /** Returns the bounds of a grade, which are empty for {@link Grade#MISSED}. */

@@ -3,6 +3,7 @@ package dev.lockstep.bench;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.BoundedFigure;
@@ -86,7 +87,9 @@ public final class BenchGrades implements SweepSink {
         }
         if (one.scaling() != null && run.result().held()) {
             int nodes = scenarios.get(run.cell().index()).nodes();
-            double throughput = run.result().operationsPerSecond();
+            double throughput = RunFigures.of(run.result())
+                    .getOrDefault(RunFigures.OPERATIONS_PER_SECOND, 0)
+                    .doubleValue();
             extraMetrics.putAll(bases.computeIfAbsent(one.scaling(), group -> new ScalingBase(nodes))
                     .figures(nodes, throughput));
         }

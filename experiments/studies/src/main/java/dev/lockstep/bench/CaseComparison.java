@@ -39,6 +39,6 @@ public record CaseComparison(
         return newlyFailed > 0
                 || changes.stream().anyMatch(Change::isWorse)
                 || missingRuns > 0
-                || notes.stream().anyMatch(note -> note.kind() == MetricNote.Kind.MISSING);
+                || notes.stream().anyMatch(MetricNote::losesValues);
     }
 }

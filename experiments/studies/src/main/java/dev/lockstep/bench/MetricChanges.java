@@ -5,6 +5,7 @@ import dev.lockstep.comparison.Difference;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceNoise;
+import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ResourceValues;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class MetricChanges {
             reported.addAll(pair.now().figures().keySet());
         }
         metrics.withReported(reported).all().stream()
+                .filter(metric -> !WindowMetrics.isOfWholeRun(metric.name()))
                 .filter(metric -> !baseline.ranInRealTime()
                         || REAL_SPEEDS.contains(metric.name())
                         || ResourceNoise.of(metric.name(), Map.of(), Map.of()).isPresent())
@@ -76,29 +78,69 @@ final class MetricChanges {
     }
 
     private void compare(Metric metric) {
-        List<@Nullable Double> before = new ArrayList<>();
-        List<@Nullable Double> now = new ArrayList<>();
-        for (Pair pair : pairs) {
-            before.add(stored(metric, pair));
-            now.add(pair.now().figures().get(metric.name()));
+        String name = metric.name();
+        List<@Nullable Double> before = values(pair -> stored(metric, pair));
+        List<@Nullable Double> now = values(pair -> pair.now().figures().get(name));
+        int revision = baseline.revisions() == null ? 0 : baseline.revisions().getOrDefault(name, 0);
+        if (present(before) > 0 && revision == metric.revision()) {
+            compareWith(name, metric, before);
+            noteLowerBounds(metric);
+        } else if (!before.equals(now)) {
+            notes.add(new MetricNote(
+                    name, present(before) == 0 ? Kind.NEW : Kind.REDEFINED, present(before), present(now)));
+            if (present(before) > 0) {
+                WindowMetrics.counterpartOf(name, revision).ifPresent(same -> compareWith(same, metric, before));
+            }
         }
+    }
+
+    /** Compares the baseline values of a metric with the current values that have the given name. */
+    private void compareWith(String name, Metric metric, List<@Nullable Double> before) {
+        List<@Nullable Double> now = values(pair -> pair.now().figures().get(name));
         if (before.equals(now)) {
             return;
         }
-        int had = pairs.size() - Collections.frequency(before, null);
-        int has = pairs.size() - Collections.frequency(now, null);
-        Consumer<Kind> note = kind -> notes.add(new MetricNote(metric.name(), kind, had, has));
-        Map<String, Integer> revisions = Objects.requireNonNullElse(baseline.revisions(), Map.of());
-        if (had == 0) {
-            note.accept(Kind.NEW);
-        } else if (revisions.getOrDefault(metric.name(), 0) != metric.revision()) {
-            note.accept(Kind.REDEFINED);
-        } else {
-            if (Math.min(had, has) < pairs.size()) {
-                note.accept(has < had ? Kind.MISSING : Kind.PARTIAL);
-            }
-            compareValues(metric, before, now, note);
+        int had = present(before);
+        int has = present(now);
+        Consumer<Kind> note = kind -> notes.add(new MetricNote(name, kind, had, has));
+        if (Math.min(had, has) < pairs.size()) {
+            note.accept(has < had ? Kind.MISSING : Kind.PARTIAL);
         }
+        compareValues(name, metric, before, now, note);
+    }
+
+    private void noteLowerBounds(Metric metric) {
+        boolean mayBeWorse =
+                metric.direction() == Metric.Direction.LOWER || metric.direction() == Metric.Direction.UNKNOWN;
+        boolean hasChanged = baseline.ranInRealTime()
+                || pairs.stream()
+                        .anyMatch(pair ->
+                                !pair.before().fingerprint().equals(pair.now().fingerprint())
+                                        || !Objects.equals(
+                                                stored(metric, pair),
+                                                pair.now().figures().get(metric.name())));
+        int before = exact(metric, Pair::before);
+        int now = exact(metric, Pair::now);
+        if (mayBeWorse && hasChanged && Math.min(before, now) < pairs.size()) {
+            notes.add(new MetricNote(metric.name(), Kind.LOWER_BOUND, before, now));
+        }
+    }
+
+    private int exact(Metric metric, Function<Pair, BaselineRun> side) {
+        return (int) pairs.stream()
+                .map(side)
+                .filter(run -> !run.lowerBounds().contains(metric.name()))
+                .count();
+    }
+
+    private List<@Nullable Double> values(Function<Pair, @Nullable Double> value) {
+        List<@Nullable Double> values = new ArrayList<>();
+        pairs.forEach(pair -> values.add(value.apply(pair)));
+        return values;
+    }
+
+    private static int present(List<@Nullable Double> values) {
+        return values.size() - Collections.frequency(values, null);
     }
 
     /**
@@ -115,7 +157,11 @@ final class MetricChanges {
     }
 
     private void compareValues(
-            Metric metric, List<@Nullable Double> before, List<@Nullable Double> now, Consumer<Kind> note) {
+            String name,
+            Metric metric,
+            List<@Nullable Double> before,
+            List<@Nullable Double> now,
+            Consumer<Kind> note) {
         List<Double> first = new ArrayList<>();
         List<Double> other = new ArrayList<>();
         for (int i = 0; i < before.size(); i++) {
@@ -127,7 +173,7 @@ final class MetricChanges {
         if (first.equals(other) || metric.direction() == Metric.Direction.NEITHER) {
             return;
         }
-        Difference difference = Difference.of(metric.name(), baseline.name(), first, other);
+        Difference difference = Difference.of(name, baseline.name(), first, other);
         if (isDistortedByOtherProcesses(metric)) {
             // also if it looks better, because a disturbed baseline can hide a regression
             changes.add(new Change(difference, false));

@@ -1,5 +1,7 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.node.Internal;
+
 /**
  * A note on a baseline comparison that the means of a metric do not convey.
  *
@@ -18,7 +20,7 @@ public record MetricNote(String measure, Kind kind, int before, int now) {
         NEW,
         /** The means cover only the seeds that have a value on both sides. */
         PARTIAL,
-        /** The baseline used a different definition of the metric, so the values are not compared. */
+        /** The baseline used a different definition of the metric, so it is at most compared with {@code wholeRun.NAME}. */
         REDEFINED,
         /**
          * The metric changed by more than the threshold and has no registered direction. This counts as a regression.
@@ -27,6 +29,14 @@ public record MetricNote(String measure, Kind kind, int before, int now) {
         /** The mean is worse by more than the threshold, but the change is not consistent across seeds. */
         INCONCLUSIVE,
         /** Other processes interfered with a real run on either side, so a change of this timing is inconclusive. */
-        INTERFERENCE
+        INTERFERENCE,
+        /** Some values are only lower bounds. The note counts the other seeds; fewer than in the baseline are a regression. */
+        LOWER_BOUND
+    }
+
+    /** Returns whether seeds have lost their value, or now have only a lower bound of it. */
+    @Internal
+    public boolean losesValues() {
+        return kind == Kind.MISSING || (kind == Kind.LOWER_BOUND && now < before);
     }
 }

@@ -7,7 +7,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.RecordClass;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Protocols;
@@ -68,7 +70,7 @@ final class Lines {
                 result.wallSeconds(),
                 result.cpuSeconds(),
                 Recorder.text(Instant.now()),
-                withVerdict(stored(RunFigures.of(result), scenario), result.status(), result.undecided()),
+                withVerdict(stored(result, scenario), result.status(), result.undecided()),
                 WholeResult.of(result));
     }
 
@@ -97,7 +99,7 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withVerdict(stored(RunFigures.of(result.asRunResult()), scenario), result.status(), result.undecided()),
+                withVerdict(stored(result.asRunResult(), scenario), result.status(), result.undecided()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -123,13 +125,19 @@ final class Lines {
      * Returns the finite metric values, since JSON cannot represent others, plus the revision of the metric
      * definitions.
      */
-    private static Map<String, Double> stored(Map<String, Number> metrics, Scenario scenario) {
+    private static Map<String, Double> stored(RunResult result, Scenario scenario) {
+        Map<String, Number> metrics = new LinkedHashMap<>(RunFigures.of(result));
+        if (result.window() == null && result.operations().invoked() > 0) {
+            // in the sweep of an earlier release, these do not have the current definition
+            metrics.keySet().removeIf(WindowMetrics::dependsOnWindow);
+        }
         Map<String, Double> finite = new LinkedHashMap<>();
         metrics.forEach((name, value) -> {
             if (Double.isFinite(value.doubleValue())) {
                 finite.put(name, value.doubleValue());
             }
         });
+        LowerBound.namesIn(metrics, List.of()).forEach(name -> finite.put(RunLine.LOWER_BOUND + name, 1.0));
         finite.put(
                 RunLine.METRICS_REVISION,
                 Stream.concat(CommonMetrics.OF_RUN.stream(), Protocols.named(scenario.protocol()).metrics().stream())

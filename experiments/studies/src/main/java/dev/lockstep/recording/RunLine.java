@@ -64,6 +64,10 @@ public record RunLine(
     /** The sum of the revisions of the run's metrics, which changes when a definition does. Old runs do not have it. */
     public static final String METRICS_REVISION = "metricsRevision";
 
+    /** Precedes the name of a metric in a figure that is 1 if its value is only a lower bound, and absent otherwise. */
+    @Internal
+    public static final String LOWER_BOUND = "lowerBound.";
+
     /** The clock of a simulated run. */
     static final String VIRTUAL = "virtual";
     /** The clock of a run on real threads. */

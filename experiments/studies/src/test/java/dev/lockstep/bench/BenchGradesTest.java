@@ -29,6 +29,19 @@ class BenchGradesTest {
         assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft, 4s", "pbft, 1500ms", "pbft, 4s"})
+    void aFrozenLeaderIsNoWarmUp(String protocol, String at) {
+        JsonNode scenario = ScenarioTree.parse(
+                        "{protocol: " + protocol + ", nodes: 4, duration: 30s, workload: {openLoop: {rate: 30}},"
+                                + " faults: [pause: {node: leader, at: " + at + ", lasts: 3s}]}")
+                .toJson();
+        BenchCase one = new BenchCase(
+                "frozen", "test", null, null, null, scenario, List.of("steady.p99<100ms"), List.of(), List.of());
+
+        assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(Grade.ACCEPTABLE);
+    }
+
     @Test
     void aSwimThatDetectsNoCrashMissesEveryCaseOfTheStandardSuite() {
         for (BenchCase one : BenchSuite.standard().ofProtocols(List.of("swim")).cases()) {

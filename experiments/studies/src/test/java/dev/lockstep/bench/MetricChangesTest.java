@@ -76,6 +76,25 @@ class MetricChangesTest {
     }
 
     @Test
+    void anOldValueIsComparedWithThatOfTheWholeRun() {
+        isOldFormat = true;
+        BaselineRun before = run("a", "latencyP99Millis", 100);
+        expect(compare(before, run("b", "wholeRun.latencyP99Millis", 100)), false, Kind.REDEFINED);
+        expect(compare(before, run("b", "wholeRun.latencyP99Millis", 300)), true, Kind.REDEFINED);
+        // this one had been revised before
+        expect(compare(run("a", "failedShare", 0.1), run("b", "wholeRun.failedShare", 0.5)), false, Kind.REDEFINED);
+    }
+
+    @Test
+    void aValueThatBecomesALowerBoundIsWorseEvenIfItIsSmaller() {
+        String name = "outageMaxSeconds";
+        BaselineRun open = new BaselineRun(1, "b", true, run("b", name, 1).figures(), List.of(name));
+        expect(compare(run("a", name, 4), open), true, Kind.LOWER_BOUND);
+        expect(compare(open, run("a", name, 0.5)), false, Kind.LOWER_BOUND);
+        expect(compare(open, open), false);
+    }
+
+    @Test
     void aRealCaseIsWorseOnlyBeyondItsNoise() {
         String allocated = ResourceValues.REPLICAS_ALLOCATED;
         List<Double> before = List.of(1000.0, 1100.0);
@@ -143,7 +162,7 @@ class MetricChangesTest {
 
     private static CaseComparison compareReal(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
-                new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), new TreeMap<>());
+                new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions());
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
     }
@@ -155,6 +174,12 @@ class MetricChangesTest {
         return new BaselineRun(1, "", true, values);
     }
 
+    private static SortedMap<String, Integer> revisions() {
+        SortedMap<String, Integer> revisions = new TreeMap<>();
+        METRICS.all().forEach(metric -> revisions.put(metric.name(), metric.revision()));
+        return revisions;
+    }
+
     private static SweepExecution execution(ScenarioTree tree) {
         return new Arms().add("case", tree.with(List.of("name=case")).bind()).prepare(Seeds.range(1, 2), 1);
     }
@@ -163,8 +188,16 @@ class MetricChangesTest {
         List<MetricChanges.Pair> pairs = IntStream.range(0, before.size())
                 .mapToObj(i -> new MetricChanges.Pair(run("a", name, before.get(i)), run("b", name, now.get(i))))
                 .toList();
+        return compare(pairs);
+    }
+
+    private CaseComparison compare(BaselineRun before, BaselineRun now) {
+        return compare(List.of(new MetricChanges.Pair(before, now)));
+    }
+
+    private CaseComparison compare(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
-                new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : new TreeMap<>());
+                new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : revisions());
         MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
     }

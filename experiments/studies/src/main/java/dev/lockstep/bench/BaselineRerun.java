@@ -1,0 +1,117 @@
+package dev.lockstep.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.comparison.FieldDifference;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.ScenarioIdentity;
+import dev.lockstep.sweep.Arms;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The runs to compare with a baseline.
+ *
+ * @param baseline the baseline, reduced to the cases that run
+ * @param arms their current scenarios
+ * @param changes how those differ from the stored ones
+ */
+@Internal
+public record BaselineRerun(Baseline baseline, Arms arms, SuiteChanges changes) {
+
+    /** Reports name the runtime revision separately, and the others do not affect a run. */
+    private static final List<String> IGNORED =
+            List.of("name", "presetNotes", "ignoredSettings", ScenarioTree.REVISION);
+
+    /** Reruns the cases as the baseline has stored them. */
+    public static BaselineRerun of(Baseline baseline) {
+        List<String> resolvedOnly = baseline.cases().stream()
+                .filter(one -> one.written() == null)
+                .map(BaselineCase::name)
+                .toList();
+        return new BaselineRerun(
+                baseline,
+                baseline.arms(),
+                new SuiteChanges(changedDefaults(baseline), Map.of(), List.of(), List.of(), resolvedOnly));
+    }
+
+    /**
+     * Runs the cases of a suite that the baseline has too, with the same name and clock.
+     *
+     * @throws InvalidInputException if there are none
+     */
+    public static BaselineRerun of(Baseline baseline, BenchSuite suite) {
+        List<BaselineCase> kept = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        Map<String, List<FieldDifference>> edited = new LinkedHashMap<>();
+        for (BaselineCase before : baseline.cases()) {
+            Optional<BenchCase> now = suite.cases().stream()
+                    .filter(one -> one.name().equals(before.name()) && one.runsInRealTime() == before.ranInRealTime())
+                    .findFirst();
+            if (now.isEmpty()) {
+                removed.add(before.name());
+            } else {
+                kept.add(before);
+                edited.put(
+                        before.name(),
+                        differences(
+                                ScenarioIdentity.acrossVersions(withCurrentDefaults(baseline, before)),
+                                ScenarioIdentity.acrossVersions(
+                                        ScenarioTree.of(now.get().bind()).toJson())));
+            }
+        }
+        if (kept.isEmpty()) {
+            throw new InvalidInputException("--suite must have a case of the baseline: " + String.join(", ", removed));
+        }
+        edited.values().removeIf(List::isEmpty);
+        List<String> names = kept.stream().map(BaselineCase::name).toList();
+        List<String> added = suite.cases().stream()
+                .map(BenchCase::name)
+                .filter(name -> !names.contains(name))
+                .toList();
+        Baseline compared = baseline.withCases(kept);
+        return new BaselineRerun(
+                compared,
+                suite.ofNames(names).arms(),
+                new SuiteChanges(changedDefaults(compared), edited, added, removed, List.of()));
+    }
+
+    private static Map<String, List<FieldDifference>> changedDefaults(Baseline baseline) {
+        Map<String, List<FieldDifference>> byCase = new LinkedHashMap<>();
+        for (BaselineCase one : baseline.cases()) {
+            byCase.put(one.name(), differences(one.scenario(), withCurrentDefaults(baseline, one)));
+        }
+        byCase.values().removeIf(List::isEmpty);
+        return byCase;
+    }
+
+    private static JsonNode withCurrentDefaults(Baseline baseline, BaselineCase one) {
+        try {
+            return one.written() == null
+                    ? one.scenario()
+                    : ScenarioTree.of(baseline.scenarioOf(one)).toJson();
+        } catch (InvalidInputException e) {
+            // the suite may have been edited because an option no longer exists
+            return one.scenario();
+        }
+    }
+
+    private static List<FieldDifference> differences(JsonNode before, JsonNode now) {
+        return FieldDifference.between(normalized(before), normalized(now));
+    }
+
+    /** Makes class paths absolute, and parses the text, because nodes of different integer types are not equal. */
+    private static JsonNode normalized(JsonNode scenario) {
+        JsonNode located = ScenarioTree.of(scenario).readFrom(Path.of("")).toSelfContainedJson();
+        return ((ObjectNode)
+                        LockstepMapper.json().readTree(LockstepMapper.json().write(located)))
+                .remove(IGNORED);
+    }
+}
