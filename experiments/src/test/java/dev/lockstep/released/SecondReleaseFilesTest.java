@@ -4,6 +4,7 @@ import static dev.lockstep.released.ReleasedFilesTest.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.bench.Baseline;
+import dev.lockstep.comparison.StoredComparison;
 import dev.lockstep.disk.FileDisks;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
@@ -87,6 +88,38 @@ class SecondReleaseFilesTest {
         assertThat(runs("sweep"))
                 .extracting(StoredRun::lockstepVersion)
                 .containsExactly(EARLIER, EARLIER, EARLIER, LockstepVersion.current());
+    }
+
+    @Test
+    void theNewRowsOfAResumedSweepCoverWholeRunsToo() throws IOException {
+        StoredRun released = runs("sweep").get(3);
+        edit("sweep/runs.jsonl", text -> text.lines().limit(3).collect(Collectors.joining("\n", "", "\n")));
+
+        assertThat(resume()).startsWith("0").containsOnlyOnce("cover whole runs");
+        for (String name : List.of("latencyMeanMillis", "operationsPerSecond", "messagesPerOperation")) {
+            assertThat(runs("sweep").get(3).figures())
+                    .containsEntry(name, released.figures().get(name));
+        }
+    }
+
+    @Test
+    void aRedefinitionIsNoDifferenceBetweenStoredSweeps() {
+        execute(
+                "sweep",
+                path("small.yaml"),
+                "--set",
+                "nodes=3,5",
+                "--set",
+                "runtimeRevision=4",
+                "--seeds",
+                "1..2",
+                "--out",
+                path("new"));
+        StoredComparison stored = new StoredComparison(directory.resolve("sweep"), directory.resolve("new"));
+
+        assertThat(stored.compare(stored.measures()).differences())
+                .allSatisfy(one -> assertThat(one.other()).as(one.measure()).isEqualTo(one.first()))
+                .anyMatch(one -> one.measure().equals("messagesPerOperation"));
     }
 
     @Test

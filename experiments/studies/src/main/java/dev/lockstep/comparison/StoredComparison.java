@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Observation;
@@ -31,6 +32,7 @@ public final class StoredComparison {
     private final StoredSide first;
     private final StoredSide other;
     private final PairedRuns paired;
+    private final Redefinitions redefinitions;
     private final Set<Long> seeds = new TreeSet<>();
     private final List<String> notes = new ArrayList<>();
     private final Set<Map<String, String>> cells = new LinkedHashSet<>();
@@ -49,6 +51,7 @@ public final class StoredComparison {
     public StoredComparison(Path firstFolder, Path otherFolder) {
         first = StoredSide.read(firstFolder);
         other = StoredSide.read(otherFolder);
+        redefinitions = new Redefinitions(first, other);
         List<Axis> axes = pairingAxes();
         paired = new PairedRuns(axes, List.of(firstFolder.toString(), otherFolder.toString()));
         Map<StoredSide.Key, StoredRun> inFirst = first.runs(axes);
@@ -80,18 +83,13 @@ public final class StoredComparison {
      */
     public ArmComparison compare(Collection<String> measures) {
         MetricRegistry metrics = metrics();
-        List<String> names = metrics.resolve(measures);
-        boolean isSameVersion =
-                first.sweep().lockstepVersion().equals(other.sweep().lockstepVersion());
-        List<Caveat> revised = names.stream()
-                .filter(name -> !isSameVersion && metrics.require(name).revision() > 0)
-                .map(name -> new Caveat(
-                        Caveat.Kind.REVISED_METRIC,
-                        other.folder().toString(),
-                        Map.of(),
-                        "the definition of " + name + " may differ between the versions that ran these sweeps"))
+        List<Metric> requested =
+                metrics.resolve(measures).stream().map(metrics::require).toList();
+        List<String> names = requested.stream()
+                .filter(redefinitions::isComparable)
+                .map(Metric::name)
                 .toList();
-        return paired.compare(names, seedsText()).with(revised);
+        return paired.compare(names, seedsText()).with(redefinitions.caveats(requested));
     }
 
     /** Returns the metrics that {@link #compare} accepts. */
@@ -135,11 +133,16 @@ public final class StoredComparison {
         if (cells.add(key.parameters())) {
             expect(key, first.scenario(run), other.scenario(counterpart));
         }
-        same += run.fingerprint().equals(counterpart.fingerprint()) ? 1 : 0;
+        if (run.fingerprint().equals(counterpart.fingerprint())) {
+            same++;
+            redefinitions.addIdentical(
+                    redefinitions.comparable(first, run.figures()),
+                    redefinitions.comparable(other, counterpart.figures()));
+        }
         if (run.held() && counterpart.held()) {
             seeds.add(key.seed());
-            paired.add(key.parameters(), 0, key.seed(), values(run));
-            paired.add(key.parameters(), 1, key.seed(), values(counterpart));
+            paired.add(key.parameters(), 0, key.seed(), redefinitions.comparable(first, values(run)));
+            paired.add(key.parameters(), 1, key.seed(), redefinitions.comparable(other, values(counterpart)));
         } else {
             failed++;
         }

@@ -6,6 +6,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +52,8 @@ public final class ShardedSweep implements KeptRuns {
             throw new InvalidSweepException(problems);
         }
         Map<Shard, Path> byNumber = sorted(sweeps);
-        StoredSweep first = sweeps.values().iterator().next();
+        // the merged directory must show that its rows have no window
+        StoredSweep first = Collections.max(sweeps.values(), Comparator.comparing(StoredSweep::predatesWindow));
         SweepPlan plan = first.wholePlan(directories.get(0));
         String version = first.lockstepVersion();
         if (sweeps.values().stream().allMatch(sweep -> sweep.lockstepVersion().equals(version))) {
@@ -94,6 +97,11 @@ public final class ShardedSweep implements KeptRuns {
     @Override
     public String version() {
         return shards.get(lastShard).version();
+    }
+
+    @Override
+    public boolean predatesWindow() {
+        return shards.stream().anyMatch(StoredRowReader::predatesWindow);
     }
 
     @Override

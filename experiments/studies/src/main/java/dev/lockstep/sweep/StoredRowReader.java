@@ -23,6 +23,7 @@ final class StoredRowReader implements KeptRuns {
     private final SweepPlan plan;
     private final RunCodec codec;
     private final int count;
+    private final StoredSweep stored;
     private final BufferedReader rows;
     /** The reader of {@code timing.csv}, which may be missing or shorter than the run file. */
     private final @Nullable BufferedReader timings;
@@ -44,8 +45,8 @@ final class StoredRowReader implements KeptRuns {
     StoredRowReader(Path directory, SweepPlan plan, int count, KnownHashes known) {
         this.directory = directory;
         this.plan = plan;
-        this.codec = new RunCodec(
-                plan, StoredSweep.read(directory).scenario().path("description").asText(), known);
+        this.stored = StoredSweep.read(directory);
+        this.codec = new RunCodec(plan, stored.scenario().path("description").asText(), known);
         this.count = count;
         Path timing = directory.resolve(SweepFolder.TIMING_CSV);
         try {
@@ -80,6 +81,11 @@ final class StoredRowReader implements KeptRuns {
     @Override
     public String version() {
         return version;
+    }
+
+    @Override
+    public boolean predatesWindow() {
+        return stored.predatesWindow();
     }
 
     /** Returns the reproduction file of a failed run, or null if no check failed or the file was deleted. */

@@ -63,6 +63,7 @@ public record StoredSweep(
     static final FileFormat FORMAT = new FileFormat("lockstep-sweep", 2);
 
     private static final int WITHOUT_CHOICE_AND_SHARD = 1;
+    private static final int FIRST_RELEASE_WITH_WINDOW = 6;
     private static final String WORKLOAD = "workload";
 
     /** Creates the description of an unsharded sweep over a full grid. */
@@ -220,6 +221,12 @@ public record StoredSweep(
     @Internal
     public ScenarioTree base() {
         return ScenarioTree.ofStored(scenario).asOfRelease(defaultRevision());
+    }
+
+    /** Returns whether a release without the measurement window began the sweep, so that all rows describe whole runs. */
+    @Internal
+    public boolean predatesWindow() {
+        return defaultRevision() < FIRST_RELEASE_WITH_WINDOW;
     }
 
     private int defaultRevision() {

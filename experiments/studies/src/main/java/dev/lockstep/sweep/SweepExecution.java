@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,12 +199,17 @@ public final class SweepExecution {
     /** Returns a note for each other version whose stored runs are part of the result. Call after {@link #run}. */
     @Internal
     public List<String> versionNotes() {
-        return storedRunsByVersion.entrySet().stream()
+        Stream<String> versions = storedRunsByVersion.entrySet().stream()
                 .filter(runs -> !runs.getKey().equals(version))
                 .map(runs -> "note: lockstep " + runs.getKey() + " ran " + runs.getValue()
                         + " of these runs; its protocols, checks and metric definitions may differ from those of "
-                        + version)
+                        + version);
+        return Stream.concat(versions, predatesWindow() ? Stream.of(WholeRuns.NOTE) : Stream.empty())
                 .toList();
+    }
+
+    private boolean predatesWindow() {
+        return stored != null && stored.predatesWindow();
     }
 
     /**
@@ -270,7 +276,8 @@ public final class SweepExecution {
     }
 
     /** Reports a run and returns the index of the next one that is needed. */
-    private int report(SweepRun run, SweepSummary summary) {
+    private int report(SweepRun ended, SweepSummary summary) {
+        SweepRun run = predatesWindow() ? WholeRuns.of(ended) : ended;
         sink.completed(run);
         summary.add(run);
         int following = run.index() + 1;

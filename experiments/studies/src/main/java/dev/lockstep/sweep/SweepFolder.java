@@ -218,7 +218,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     }
 
     @Override
-    public void completed(SweepRun run) {
+    public void completed(SweepRun ended) {
+        SweepRun run = stored.predatesWindow() ? WholeRuns.of(ended) : ended;
         int row = rows++;
         String version = row < storedObjects ? kept.version() : versions.apply(run);
         if (row == 0) {
