@@ -39,6 +39,7 @@ final class QueueingTrial {
                         .withArrivals(system.arrivals())
                         .startingAt(Duration.ZERO))
                 .duration(duration)
+                .window(null)
                 .eventLimit(2 * EVENTS_PER_ARRIVAL * setup.arrivals())
                 .build();
     }

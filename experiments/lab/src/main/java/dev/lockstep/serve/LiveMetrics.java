@@ -4,10 +4,12 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.PendingOperations;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.WindowResult;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +30,15 @@ final class LiveMetrics implements Observer {
      * @param p50Millis the median latency, or null if no operation succeeded
      * @param p99Millis the 99th percentile latency, or null if no operation succeeded
      * @param unsuccessful the number of operations that failed or were abandoned
+     * @param lowerBounds the metrics of a finished run whose true value is higher
      */
     record Interval(
             double untilSeconds,
             double operationsPerSecond,
             @Nullable Double p50Millis,
             @Nullable Double p99Millis,
-            long unsuccessful) {}
+            long unsuccessful,
+            List<String> lowerBounds) {}
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -55,15 +59,21 @@ final class LiveMetrics implements Observer {
         }
     }
 
-    /** Summarizes a finished run as a single interval. */
+    /** Summarizes the measurement window of a finished run as a single interval. */
     static Interval total(RunResult result) {
-        boolean hasLatency = result.latency().count() > 0;
+        WindowResult window = result.window();
+        LatencySummary latency =
+                window == null ? result.latency() : window.requests().latency();
+        boolean hasLatency = latency.count() > 0;
         return new Interval(
                 result.virtualSeconds(),
-                result.operationsPerSecond(),
-                hasLatency ? result.latency().p50Millis() : null,
-                hasLatency ? result.latency().p99Millis() : null,
-                result.operations().failed() + result.operations().abandoned());
+                window == null
+                        ? result.operationsPerSecond()
+                        : window.requests().operationsPerSecond(),
+                hasLatency ? latency.p50Millis() : null,
+                hasLatency ? latency.p99Millis() : null,
+                result.operations().failed() + result.operations().abandoned(),
+                result.lowerBounds());
     }
 
     /** Returns the metrics since the previous call, and starts a new interval. */
@@ -74,7 +84,8 @@ final class LiveMetrics implements Observer {
                 nowNanos == sinceNanos ? 0 : count * NANOS_PER_SECOND / (nowNanos - sinceNanos),
                 count == 0 ? null : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                 count == 0 ? null : latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                unsuccessful);
+                unsuccessful,
+                List.of());
         latencies.reset();
         unsuccessful = 0;
         sinceNanos = nowNanos;

@@ -367,7 +367,7 @@ async function watch(id) {
     state.className = isOpen ? "warning" : {HELD: "good", FAILED: "bad", STOPPED: "warning"}[job.state] || "";
     bar.value = job.progress;
     values["op/s"].textContent = number(last.operationsPerSecond);
-    values["p99 (ms)"].textContent = number(last.p99Millis);
+    values["p99 (ms)"].textContent = ((last.lowerBounds || []).includes("latencyP99Millis") ? "above " : "") + number(last.p99Millis);
     values["not successful"].textContent = number(unsuccessful);
     values.events.textContent = number(job.events);
     throughput.series = [{name: "successful", data: all.map(one => [one.untilSeconds, one.operationsPerSecond])}];

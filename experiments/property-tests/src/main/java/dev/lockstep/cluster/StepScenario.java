@@ -21,7 +21,7 @@ final class StepScenario {
             builder.name(scenario.protocol());
         }
         if (unset.contains("workload")) {
-            builder.workload(OperationKinds.IDLE);
+            builder.workload(OperationKinds.IDLE).window(null);
         }
         if (unset.contains("eventLimit")) {
             builder.eventLimit(EVENT_LIMIT);

@@ -1,6 +1,7 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.shrink.Simplifier;
@@ -20,7 +21,9 @@ record FixedFields(List<String> assignments, Simplifier<Scenario> free) implemen
     static Scenario in(Scenario scenario, List<String> assignments) {
         return assignments.isEmpty()
                 ? scenario
-                : ScenarioTree.of(scenario).with(assignments).bind();
+                : ScenarioTree.of(scenario)
+                        .with(MeasurementWindow.omittedFrom(assignments))
+                        .bind();
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The file that {@link Simulated#scenario} names.
  *
- * @param scenario its scenario, without faults and administrative actions
+ * @param scenario its scenario, without window, faults and administrative actions
  * @param fixedFields the fields that are neither generated nor shrunk, each as {@code path=value}
  */
 record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDuration) {
@@ -42,6 +42,7 @@ record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDu
                 scenario.toBuilder()
                         .faults(FaultPlan.NONE)
                         .randomFaults(null)
+                        .window(null)
                         .administration(List.of())
                         .randomAdministration(null)
                         .build(),

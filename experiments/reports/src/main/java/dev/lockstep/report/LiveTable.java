@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A live view of the last seconds of a run on real threads that fits an 80 by 24 terminal. */
@@ -51,8 +52,8 @@ public final class LiveTable {
             seconds.remove();
         }
         List<String> lines = new ArrayList<>();
-        add(lines, "latency p50", "ms", second -> RealMetrics.known(second.latency, LatencySummary::p50Millis));
-        add(lines, "latency p99", "ms", second -> RealMetrics.known(second.latency, LatencySummary::p99Millis));
+        add(lines, "latency p50", "ms", second -> known(second.latency, LatencySummary::p50Millis));
+        add(lines, "latency p99", "ms", second -> known(second.latency, LatencySummary::p99Millis));
         for (ResourceFigure metric : SHOWN) {
             add(
                     lines,
@@ -75,5 +76,10 @@ public final class LiveTable {
                     unit,
                     Sparkline.of(values)));
         }
+    }
+
+    /** Returns a latency statistic, or null if no operation succeeded. */
+    private static @Nullable Double known(LatencySummary latency, ToDoubleFunction<LatencySummary> metric) {
+        return latency.count() == 0 ? null : metric.applyAsDouble(latency);
     }
 }

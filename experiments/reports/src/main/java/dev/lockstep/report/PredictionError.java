@@ -1,6 +1,6 @@
 package dev.lockstep.report;
 
-import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RunResult;
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param figure the name and unit of the metric
  * @param measured the value on real threads
  * @param predicted the value in virtual time
- * @param error {@code (predicted - measured) / measured}; also null if other processes disturbed the measurement
+ * @param error {@code (predicted - measured) / measured}; also null if other processes disturbed the measurement,
+ *     or a value is only a lower bound
  */
 @Internal
 public record PredictionError(
         String figure,
-        @Nullable Double measured,
-        @Nullable Double predicted,
+        @Nullable Number measured,
+        @Nullable Number predicted,
         @Nullable Double error) {
 
     /** The metrics in which protocols report the time to elect a new leader. */
@@ -33,12 +34,14 @@ public record PredictionError(
 
     /** Returns the errors for all metrics of a comparison. */
     public static List<PredictionError> of(Comparison comparison) {
-        Map<String, Function<RunResult, @Nullable Double>> metrics = new LinkedHashMap<>();
-        metrics.put("operations per second", RunResult::operationsPerSecond);
-        metrics.put("latency p50, ms", result -> RealMetrics.known(result.latency(), LatencySummary::p50Millis));
-        metrics.put("latency p90, ms", result -> RealMetrics.known(result.latency(), LatencySummary::p90Millis));
-        metrics.put("latency p99, ms", result -> RealMetrics.known(result.latency(), LatencySummary::p99Millis));
-        metrics.put("latency p99.9, ms", result -> RealMetrics.known(result.latency(), LatencySummary::p999Millis));
+        Map<String, Function<RunResult, @Nullable Number>> metrics = new LinkedHashMap<>();
+        metrics.put(
+                "operations per second",
+                result -> new MeasuredRun(result).requests().operationsPerSecond());
+        metrics.put("latency p50, ms", result -> MetricValues.of(result).get("latencyP50Millis"));
+        metrics.put("latency p90, ms", result -> MetricValues.of(result).get("latencyP90Millis"));
+        metrics.put("latency p99, ms", result -> MetricValues.of(result).get("latencyP99Millis"));
+        metrics.put("latency p99.9, ms", result -> MetricValues.of(result).get("latencyP999Millis"));
 
         metrics.put("election time, ms", PredictionError::electionMillis);
         metrics.put("messages per operation", RealMetrics::messagesPerOperation);
@@ -53,12 +56,9 @@ public record PredictionError(
     }
 
     static PredictionError between(
-            String figure, @Nullable Double measured, @Nullable Double predicted, boolean isVoid) {
-        return new PredictionError(
-                figure,
-                measured,
-                predicted,
-                isVoid || measured == null || predicted == null || measured <= 0 ? null : predicted / measured - 1);
+            String figure, @Nullable Number measured, @Nullable Number predicted, boolean isVoid) {
+        Double ratio = RealMetrics.ratio(predicted, measured);
+        return new PredictionError(figure, measured, predicted, isVoid || ratio == null ? null : ratio - 1);
     }
 
     private static @Nullable Double electionMillis(RunResult result) {

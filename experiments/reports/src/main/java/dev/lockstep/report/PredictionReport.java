@@ -2,13 +2,12 @@ package dev.lockstep.report;
 
 import com.google.common.base.Strings;
 import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
-import dev.lockstep.scenario.RealResult;
-import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.threshold.Thresholds;
@@ -48,12 +47,12 @@ public final class PredictionReport {
     }
 
     private static Report content(Comparison comparison) {
-        RealResult real = comparison.real();
-        RunResult virtual = comparison.virtual().result();
+        WindowRequests real = new MeasuredRun(comparison.real().asRunResult()).requests();
+        WindowRequests virtual = new MeasuredRun(comparison.virtual().result()).requests();
         Report report = new Report(Report.RESULT)
                 .banner(Verdicts.of(comparison.checks(), comparison.real()))
                 .table(table(comparison));
-        if (real.latency().count() > 0 && virtual.latency().count() > 0) {
+        if (real.operations().succeeded() > 0 && virtual.operations().succeeded() > 0) {
             report.gap()
                     .textOnly(
                             histograms(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram())));

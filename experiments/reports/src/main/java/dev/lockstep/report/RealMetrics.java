@@ -5,8 +5,9 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
-import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.LeaseMeasure;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Prediction;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the metrics that real threads and virtual time have in common, and explains their differences. */
@@ -38,6 +38,8 @@ final class RealMetrics {
     private final RunResult virtual;
     private final @Nullable ResourceUse use;
     private final Map<String, Double> resources;
+    private final Map<String, Number> realValues;
+    private final Map<String, Number> virtualValues;
     /** The time that threads waited for cores used by other processes, or null if it was negligible. */
     private final @Nullable Double runQueueWaitSeconds;
 
@@ -45,6 +47,8 @@ final class RealMetrics {
         this.real = comparison.real();
         this.prediction = comparison.virtual();
         this.virtual = prediction.result();
+        this.realValues = MetricValues.of(real.asRunResult());
+        this.virtualValues = MetricValues.of(virtual);
         this.use = real.resources();
         this.resources = ResourceValues.of(real);
         this.runQueueWaitSeconds = use == null ? null : runQueueWaitSeconds(use);
@@ -53,12 +57,12 @@ final class RealMetrics {
     /** Returns one row per metric: measured, predicted, and their ratio. */
     TextTable rows() {
         TextTable table = new TextTable().text("").figures(real.hostName(), "virtual time", "real / virtual");
-        add(table, "operations per second", real.operationsPerSecond(), virtual.operationsPerSecond());
-        addLatency(table, "p50", LatencySummary::p50Millis);
-        addLatency(table, "p90", LatencySummary::p90Millis);
-        addLatency(table, "p99", LatencySummary::p99Millis);
-        addLatency(table, "p99.9", LatencySummary::p999Millis);
-        addLatency(table, "max", LatencySummary::maxMillis);
+        addMetric(table, "operations per second", "operationsPerSecond");
+        addMetric(table, "latency p50, ms", "latencyP50Millis");
+        addMetric(table, "latency p90, ms", "latencyP90Millis");
+        addMetric(table, "latency p99, ms", "latencyP99Millis");
+        addMetric(table, "latency p99.9, ms", "latencyP999Millis");
+        addMetric(table, "latency max, ms", "latencyMaxMillis");
         add(table, "availability, %", availabilityPercent(real.measures()), availabilityPercent(virtual.measures()));
         if (real.ranOnProcesses()) {
             return withProcessRows(table);
@@ -89,10 +93,8 @@ final class RealMetrics {
 
     /** Adds a row for a metric that only some workloads have. */
     private void addMeasure(TextTable table, String label, String name) {
-        Number measured = real.measures().get(name);
-        Number predicted = virtual.measures().get(name);
-        if (measured != null) {
-            add(table, label, measured.doubleValue(), predicted == null ? null : predicted.doubleValue());
+        if (realValues.containsKey(name)) {
+            addMetric(table, label, name);
         }
     }
 
@@ -141,6 +143,7 @@ final class RealMetrics {
                     real.hostName(),
                     virtual.virtualSeconds()));
         }
+        sentences.addAll(RealWindow.sentences(real, virtual));
         sentences.addAll(CryptographyNote.of(real));
         addCompiler(sentences);
         addDrift(sentences);
@@ -161,14 +164,23 @@ final class RealMetrics {
     }
 
     private void addRatios(List<String> sentences) {
-        sentences.add(String.format(
-                Locale.ROOT,
-                "Real %s reached %.2f times the throughput that virtual time predicts, at %.2f times its median"
-                        + " latency and %.2f times its 99th percentile.",
-                real.ranOnProcesses() ? "processes" : "threads",
-                real.operationsPerSecond() / virtual.operationsPerSecond(),
-                real.latency().p50Millis() / virtual.latency().p50Millis(),
-                real.latency().p99Millis() / virtual.latency().p99Millis()));
+        Double throughput = ratioOf("operationsPerSecond");
+        Double median = ratioOf("latencyP50Millis");
+        Double tail = ratioOf("latencyP99Millis");
+        if (throughput != null) {
+            sentences.add(String.format(
+                    Locale.ROOT,
+                    "Real %s reached %.2f times the throughput that virtual time predicts%s.",
+                    real.ranOnProcesses() ? "processes" : "threads",
+                    throughput,
+                    median == null || tail == null
+                            ? "; unanswered requests prevent a comparison of latency"
+                            : String.format(
+                                    Locale.ROOT,
+                                    ", at %.2f times its median latency and %.2f times its 99th percentile",
+                                    median,
+                                    tail)));
+        }
         Double measuredMicros = realCpuMicros();
         Double modeledMicros = modeledCpuMicros();
         if (!real.ranOnProcesses() && measuredMicros != null && modeledMicros != null && modeledMicros > 0) {
@@ -215,26 +227,32 @@ final class RealMetrics {
         return fraction == null ? null : 100 * fraction.doubleValue();
     }
 
-    private void addLatency(TextTable table, String name, ToDoubleFunction<LatencySummary> metric) {
-        add(table, "latency " + name + ", ms", known(real.latency(), metric), known(virtual.latency(), metric));
+    private void addMetric(TextTable table, String label, String name) {
+        add(table, label, realValues.get(name), virtualValues.get(name));
     }
 
-    /** Returns a latency statistic, or null if no operation succeeded. */
-    static @Nullable Double known(LatencySummary latency, ToDoubleFunction<LatencySummary> metric) {
-        return latency.count() == 0 ? null : metric.applyAsDouble(latency);
-    }
-
-    private void add(TextTable table, String name, @Nullable Double measured, @Nullable Double predicted) {
+    private void add(TextTable table, String name, @Nullable Number measured, @Nullable Number predicted) {
         Double ratio = runQueueWaitSeconds != null ? null : ratio(measured, predicted);
         table.row(name, text(measured), text(predicted), text(ratio));
     }
 
-    static String text(@Nullable Double metric) {
-        return metric == null ? "" : ReportNumbers.hundredths(metric);
+    static String text(@Nullable Number metric) {
+        return metric == null
+                ? ""
+                : (metric instanceof LowerBound ? ReportNumbers.ABOVE : "")
+                        + ReportNumbers.hundredths(metric.doubleValue());
     }
 
-    private static @Nullable Double ratio(@Nullable Double measured, @Nullable Double predicted) {
-        return measured == null || predicted == null || predicted <= 0 ? null : measured / predicted;
+    private @Nullable Double ratioOf(String metric) {
+        return ratio(realValues.get(metric), virtualValues.get(metric));
+    }
+
+    /** Returns a quotient, or null unless both values are exact. */
+    static @Nullable Double ratio(@Nullable Number value, @Nullable Number reference) {
+        if (value == null || reference == null || value instanceof LowerBound || reference instanceof LowerBound) {
+            return null;
+        }
+        return reference.doubleValue() <= 0 ? null : value.doubleValue() / reference.doubleValue();
     }
 
     private long measured() {

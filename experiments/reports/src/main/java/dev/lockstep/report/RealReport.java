@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,7 @@ public final class RealReport {
         report.findings(UndecidedText.lines(real.undecided()));
         new ResourceSummary(real).addTo(report);
         report.notes(List.of(LatencyCorrelation.of(real).text())).notes(new LeakText(real).sentences());
+        report.notes(RealWindow.sentences(real, null));
         report.notes(CryptographyNote.of(real)).notes(FaultNotes.ofLogEvents(real.measures()));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
         if (!RunReport.isApplication(real.asRunResult())) {
@@ -164,7 +167,7 @@ public final class RealReport {
         report.highlights(() -> RunHeadlines.of(
                 real.asRunResult(), MetricRegistry.ofNames(real.measures().keySet())));
         report.highlights(() -> time.get().overview(real.measuredFromSeconds()));
-        if (real.latency().count() > 0 && !real.latencyHistogram().isEmpty()) {
+        if (served(real.asRunResult()).isPresent()) {
             report.section("Latency").charts(() -> latencyCharts(real, virtual));
         }
         report.section("Resources").charts(() -> time.get().resources(real.samples(), real.measuredFromSeconds()));
@@ -173,10 +176,18 @@ public final class RealReport {
     /** Returns charts that overlay both latency distributions. */
     private static List<Chart> latencyCharts(RealResult real, @Nullable RunResult virtual) {
         Map<String, LatencyHistogram> both = new LinkedHashMap<>();
-        both.put(real.hostName(), LatencyHistogram.parse(real.latencyHistogram()));
-        if (virtual != null && virtual.latency().count() > 0) {
-            both.put("virtual time", LatencyHistogram.parse(virtual.latencyHistogram()));
+        served(real.asRunResult()).ifPresent(latencies -> both.put(real.hostName(), latencies));
+        if (virtual != null) {
+            served(virtual).ifPresent(latencies -> both.put("virtual time", latencies));
         }
         return List.of(RunCharts.percentiles(both, Map.of()), RunCharts.cumulative(both));
+    }
+
+    private static Optional<LatencyHistogram> served(RunResult result) {
+        WindowRequests requests = new MeasuredRun(result).requests();
+        return requests.operations().succeeded() == 0
+                        || requests.latencyHistogram().isEmpty()
+                ? Optional.empty()
+                : Optional.of(LatencyHistogram.parse(requests.latencyHistogram()));
     }
 }

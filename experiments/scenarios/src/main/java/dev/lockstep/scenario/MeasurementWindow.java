@@ -6,6 +6,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,5 +43,13 @@ public record MeasurementWindow(
                 workload,
                 from == null ? earliest : Comparators.max(from, earliest),
                 until == null ? latest : Comparators.min(until, latest));
+    }
+
+    /** Returns the assignments, each as {@code path=value}, that do not set the window. */
+    @Internal
+    public static List<String> omittedFrom(List<String> assignments) {
+        return assignments.stream()
+                .filter(assignment -> !assignment.startsWith("window=") && !assignment.startsWith("window."))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.Default;
+import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.ClusterOverTime;
 import dev.lockstep.measure.Degradation;
@@ -11,6 +12,7 @@ import dev.lockstep.measure.LatencyOverTime;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Lateness;
 import dev.lockstep.realtime.ResourceSample;
@@ -63,6 +65,9 @@ import org.jspecify.annotations.Nullable;
  * @param machines the utilization, leaders and load of each shared machine; null if the scenario has none
  * @param clusterOverTime the unavailable groups and the machines as time series; null without groups and machines
  * @param nodeNames the name of each replica, such as {@code worker-1}; null unless the scenario has kinds of nodes
+ * @param window the requests of the measurement window, which opens no earlier than the end of the warm-up; null if no operation
+ *     was invoked, and in results stored by versions without this field
+ * @param lowerBounds the metrics whose true value is higher, because the run ended before the wait that they measure
  */
 public record RealResult(
         String scenario,
@@ -98,7 +103,9 @@ public record RealResult(
         @Default("[]") List<Decision> decisions,
         @Nullable List<MachineUse> machines,
         @Nullable ClusterOverTime clusterOverTime,
-        @Nullable List<String> nodeNames) {
+        @Nullable List<String> nodeNames,
+        @Nullable WindowResult window,
+        @Default("[]") List<String> lowerBounds) {
 
     /** Copies the collections. If {@code checks} is empty, it is reconstructed from the verdicts. */
     @Internal
@@ -119,7 +126,8 @@ public record RealResult(
         messages = ImmutableSortedMap.copyOfSorted(messages);
         drops = ImmutableSortedMap.copyOfSorted(drops);
         work = ImmutableSortedMap.copyOfSorted(work);
-        measures = ImmutableSortedMap.copyOfSorted(measures);
+        lowerBounds = LowerBound.namesIn(measures, lowerBounds);
+        measures = ImmutableSortedMap.copyOf(LowerBound.marked(measures, lowerBounds), NameOrder.INSTANCE);
         samples = List.copyOf(samples);
     }
 
@@ -189,7 +197,9 @@ public record RealResult(
                 List.of(),
                 null,
                 null,
-                null);
+                null,
+                null,
+                List.of());
     }
 
     /** Creates a result whose {@code checks} are reconstructed from its verdicts. */

@@ -339,6 +339,12 @@ public record Scenario(
         return new ScenarioBuilder(this);
     }
 
+    /** Returns this scenario with the default window, which fits whatever load and duration are derived from it. */
+    @Internal
+    public Scenario withoutWindow() {
+        return window == null ? this : toBuilder().window(null).unvalidated();
+    }
+
     /**
      * Parses and validates a scenario in YAML or JSON. Omitted fields have their defaults.
      *

@@ -1,11 +1,13 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.CompilationWatch;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Runs a scenario on real threads without faults or checks, only to warm up the JIT compiler. It ends when compilation
@@ -61,15 +63,25 @@ public final class WarmUp {
 
     /**
      * Returns the initial period of the measured run that is excluded by default. It includes part of the workload,
-     * because the JIT compiles only code that runs.
+     * because the JIT compiles only code that runs, unless that would hide a fault or a part of the scenario's window.
      */
     @Internal
     public static Duration unmeasured(Scenario scenario) {
         Duration start = scenario.workload().start();
         Duration stop = scenario.workload().stop();
         Duration end = stop == null ? scenario.duration() : Collections.min(List.of(stop, scenario.duration()));
-        Duration part = end.minus(start).dividedBy(SETTLING_DIVISOR);
-        return start.plus(Collections.min(List.of(part, MAX_SETTLING)));
+        MeasurementWindow window = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
+        Duration part = Comparators.min(end, Objects.requireNonNullElse(window.until(), end))
+                .minus(start)
+                .dividedBy(SETTLING_DIVISOR);
+        Duration settled = start.plus(Comparators.min(part, MAX_SETTLING));
+        if (window.from() != null) {
+            return Comparators.max(start, Comparators.min(window.from(), settled));
+        }
+        boolean mayHideFault = scenario.randomFaults() != null
+                || scenario.faults().faults().stream()
+                        .anyMatch(fault -> fault.at().compareTo(settled) <= 0);
+        return mayHideFault ? Comparators.min(start, settled) : settled;
     }
 
     /** Stops the warm-up early. Safe to call from any thread at any time. */

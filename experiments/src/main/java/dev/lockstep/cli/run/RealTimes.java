@@ -54,15 +54,21 @@ final class RealTimes {
     /** Returns the initial period that is excluded from measurement. */
     Duration unmeasured(Scenario changed) {
         if (warmUp != null) {
-            return requireShorter(OptionValues.duration("--warm-up", warmUp), changed.duration());
+            return requireShorter(OptionValues.duration("--warm-up", warmUp), changed);
         }
         return WarmUp.unmeasured(changed);
     }
 
-    private Duration requireShorter(Duration unmeasured, Duration length) {
+    private Duration requireShorter(Duration unmeasured, Scenario scenario) {
+        Duration length = scenario.duration();
         if (unmeasured.isNegative() || unmeasured.compareTo(length) >= 0) {
             throw new InvalidInputException("--warm-up " + warmUp + " must be at least 0s and shorter than the run, "
                     + DurationText.format(length));
+        }
+        Duration until = scenario.window() == null ? null : scenario.window().until();
+        if (until != null && unmeasured.compareTo(until) >= 0) {
+            throw new InvalidInputException(
+                    "--warm-up " + warmUp + " must end before window.until=" + DurationText.format(until));
         }
         return unmeasured;
     }

@@ -219,7 +219,7 @@ public final class Calibrator {
     }
 
     private Scenario loaded(int clients, String valueSize, Duration duration) {
-        return ScenarioTree.of(base)
+        return ScenarioTree.of(base.withoutWindow())
                 .with(List.of(
                         "clients=" + (base.clients() == 0 ? 0 : clients),
                         "workload={closedLoop: {start: 0s, operations: {valueSize: " + valueSize + "}}}",

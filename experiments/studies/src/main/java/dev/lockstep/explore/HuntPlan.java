@@ -79,6 +79,7 @@ public record HuntPlan(
      * @throws InvalidInputException if the depth or the budget is not positive, or the number of crashes is negative
      */
     public HuntPlan {
+        scenario = scenario.withoutWindow();
         if (depth < 1) {
             throw new InvalidInputException("--depth " + depth + " must be at least 1");
         }

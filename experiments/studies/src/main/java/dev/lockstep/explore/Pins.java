@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
@@ -27,7 +28,8 @@ public record Pins(List<String> assignments) {
             List.of("nodes", "clients", OPTIONS, "network", "costs", "disk", "eventLimit");
 
     public Pins {
-        assignments = List.copyOf(assignments);
+        // generated runs have their own load and duration
+        assignments = MeasurementWindow.omittedFrom(assignments);
     }
 
     /**

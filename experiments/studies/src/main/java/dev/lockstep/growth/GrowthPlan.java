@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.ScenarioTree;
@@ -66,7 +67,9 @@ record GrowthPlan(Scenario base) {
                 .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load)))
                 .duration(DURATION)
                 .unvalidated();
-        return new GrowthPlan(ScenarioTree.of(defaults).with(assignments).bind());
+        return new GrowthPlan(ScenarioTree.of(defaults)
+                .with(MeasurementWindow.omittedFrom(assignments))
+                .bind());
     }
 
     /**

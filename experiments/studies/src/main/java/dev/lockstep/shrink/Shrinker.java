@@ -92,8 +92,8 @@ public final class Shrinker {
 
     private Shrunk shrink(
             Scenario resolved, long seed, Violation violation, @Nullable LogContext log, ShrinkListener listener) {
-        // The original description would not apply to the shrunk scenario.
-        Scenario scenario = resolved.toBuilder().description("").build();
+        // The original description and window would not apply to the shrunk scenario.
+        Scenario scenario = resolved.toBuilder().description("").window(null).build();
         long firstNanos = System.nanoTime();
         Capsule original = original(scenario, seed, violation, firstNanos).withLog(log);
         long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();

@@ -237,6 +237,10 @@ public final class ResultCollector {
             Usage usage) {
         ClientMeasure clients = measurements.clientMeasure();
         CheckLedger explained = excessFaults.explain(ledger);
+        List<String> lowerBounds = new ArrayList<>();
+        WindowResult window = clients.counts().invoked() == 0
+                ? null
+                : measurements.window().result(endNanos, measurements.ofCluster(), lowerBounds);
         return new RealResult(
                 scenario.name(),
                 seed,
@@ -271,7 +275,9 @@ public final class ResultCollector {
                 measurements.decisions(),
                 measurements.ofCluster().machines(List.of(), operationsPerSecond()),
                 measurements.ofCluster().overTime(endNanos),
-                nodeNames());
+                nodeNames(),
+                window,
+                lowerBounds);
     }
 
     private @Nullable List<String> nodeNames() {

@@ -147,6 +147,8 @@ public final class RunResultBuilder {
         result.machines = real.machines();
         result.clusterOverTime = real.clusterOverTime();
         result.nodeNames = real.nodeNames();
+        result.window = real.window();
+        result.lowerBounds.addAll(real.lowerBounds());
         SortedMap<String, Number> measures = new TreeMap<>(real.measures());
         measures.putAll(ResourceValues.of(real));
         result.measures = measures;

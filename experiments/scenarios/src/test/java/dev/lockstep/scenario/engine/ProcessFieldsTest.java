@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ProcessFieldsTest {
     /** The fields that mean the same as in a simulation. Faults are accepted or rejected by kind. */
     private static final String APPLIED = """
-            name description protocol options nodes clients duration deadline ignoredSettings presetNotes unset
+            name description protocol options nodes clients duration deadline window ignoredSettings presetNotes unset
             workload routing administration randomAdministration controllers faults randomFaults faultModel pauses
             network network.topology network.jitter network.bandwidth
             overrides overrides.nodes overrides.from overrides.options overrides.live

@@ -63,10 +63,12 @@ public final class ClusterGenerator {
     public ClusterGenerator(Scenario base, Pins pins) {
         this.checks = new ExploredChecks(base, pins);
         this.base = base.toBuilder()
+                .window(null)
                 .checks(pins.has("checks.linearizability") ? base.checks() : checks.asWritten())
                 .build();
         this.idle = FaultSchedule.NONE
                 .addTo(base.toBuilder())
+                .window(null)
                 .pauses(null)
                 .workload(OperationKinds.IDLE)
                 .checks(Checks.none())

@@ -1,0 +1,49 @@
+package dev.lockstep.report;
+
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.WindowResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** States what the measurement of a real run covers. */
+final class RealWindow {
+    private RealWindow() {}
+
+    /** Returns the window, with that of the simulation if there is one, and the first fault that the warm-up cuts off. */
+    static List<String> sentences(RealResult real, @Nullable RunResult virtual) {
+        List<String> sentences = new ArrayList<>();
+        WindowResult window = real.window();
+        WindowResult simulated = virtual == null ? null : virtual.window();
+        if (window != null) {
+            sentences.add("Latency and throughput cover " + text(window)
+                    + (simulated == null || text(simulated).equals(text(window))
+                            ? ""
+                            : ", and in virtual time " + text(simulated))
+                    + ".");
+        }
+        real.faults().stream()
+                .filter(FaultWindow::hadEffect)
+                .filter(fault -> fault.fromSeconds() < real.measuredFromSeconds())
+                .findFirst()
+                .ifPresent(fault -> sentences.add(String.format(
+                        Locale.ROOT,
+                        "The fault \"%s\" began in the warm-up, so its effect on requests before %.2f s is not measured.",
+                        fault.fault(),
+                        real.measuredFromSeconds())));
+        return sentences;
+    }
+
+    private static String text(WindowResult window) {
+        if (!window.wholeRun()) {
+            return String.format(
+                    Locale.ROOT, "the window from %.2f s to %.2f s", window.fromSeconds(), window.untilSeconds());
+        }
+        Double needed = window.neededSeconds();
+        return "all requests after the warm-up, because the window is empty"
+                + (needed == null ? "" : String.format(Locale.ROOT, " unless the load lasts until %.0f s", needed));
+    }
+}
