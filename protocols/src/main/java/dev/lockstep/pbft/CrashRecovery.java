@@ -3,6 +3,7 @@ package dev.lockstep.pbft;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
+import dev.lockstep.node.StoredState;
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
@@ -69,10 +70,23 @@ public final class CrashRecovery {
     }
 
     /** The persistent record of the stable checkpoint. */
-    public record StableState(ServiceState state, List<Checkpoint> proof) {}
+    public record StableState(ServiceState state, List<Checkpoint> proof) implements StoredState {
+        @Override
+        public long storedBytes() {
+            return state.sizeBytes();
+        }
+    }
 
     /** The persistent record of all of the replica's checkpoints. */
-    public record TakenStates(List<ServiceState> states) {}
+    public record TakenStates(List<ServiceState> states) implements StoredState {
+        @Override
+        public long storedBytes() {
+            return states.stream().mapToLong(ServiceState::sizeBytes).max().orElse(0);
+        }
+    }
+
+    /** Represents the initial records on a disk. */
+    public record Preloaded(long storedBytes) implements StoredState {}
 
     /**
      * Returns whether this is a restart of a replica that persists nothing. The marker written here serves only
@@ -89,12 +103,13 @@ public final class CrashRecovery {
     }
 
     /** Marks a disk as containing the initial records. */
-    static void preload(Storage storage) {
-        storage.put(PRELOADED, Boolean.TRUE, 0);
+    static void preload(Storage storage, long sizeBytes) {
+        storage.put(PRELOADED, new Preloaded(sizeBytes), 0);
     }
 
     static boolean isPreloaded(Storage storage) {
-        return storage.get(PRELOADED, Boolean.class) != null;
+        // the files of earlier releases contain a Boolean
+        return storage.get(PRELOADED, Object.class) != null;
     }
 
     /** Returns the stored stable checkpoint, or null. */

@@ -46,6 +46,7 @@ import dev.lockstep.protocol.Sizing;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
+import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -118,7 +119,12 @@ public final class PbftProtocol
 
     @Override
     public void preload(PbftOptions options, Cluster cluster, int replica, Storage storage) {
-        CrashRecovery.preload(storage);
+        boolean isDurable = options.persistence() != PbftOptions.Persistence.MEMORY;
+        CrashRecovery.preload(
+                storage,
+                isDurable
+                        ? new KeyValueStore(cluster.initialRecords()).snapshot().sizeBytes()
+                        : 0);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.lockstep.raft;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.StoredState;
 import dev.lockstep.random.Mix;
 import dev.lockstep.statemachine.ReplicatedState;
 
@@ -13,7 +15,8 @@ import dev.lockstep.statemachine.ReplicatedState;
  * @param configuration the configuration as of {@code lastIndex} (dissertation, chapter 5)
  * @param state the state machine and the client sessions as of {@code lastIndex}
  */
-public record Snapshot(long lastIndex, long lastTerm, Configuration configuration, ReplicatedState state) {
+public record Snapshot(long lastIndex, long lastTerm, Configuration configuration, ReplicatedState state)
+        implements StoredState {
 
     private static final long KIND = ContentHash.hash("snapshot");
     private static final int HEADER_BYTES = 16;
@@ -21,6 +24,12 @@ public record Snapshot(long lastIndex, long lastTerm, Configuration configuratio
     /** Returns the size on the wire and on disk. */
     public long sizeBytes() {
         return HEADER_BYTES + configuration.sizeBytes() + state.sizeBytes();
+    }
+
+    @Internal
+    @Override
+    public long storedBytes() {
+        return sizeBytes();
     }
 
     /** Returns the size in KiB, rounded up. This is the unit of CPU work for writing or reading a snapshot. */

@@ -8,6 +8,7 @@ import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Storage;
+import dev.lockstep.node.StoredState;
 import dev.lockstep.node.WriteCache;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
@@ -260,10 +261,20 @@ public final class SimulatedStorage implements Storage {
 
     /** Returns the total size of all cells and log records, synced or not. */
     public long storedBytes() {
+        long stateBytes = 0;
+        long otherBytes = 0;
+        for (Cell cell : cells) {
+            if (cell.value instanceof StoredState state) {
+                stateBytes = Math.max(stateBytes, state.storedBytes());
+            } else {
+                otherBytes += cell.sizeBytes;
+            }
+        }
         Object first = log.firstPosition() < log.endPosition() ? log.read(log.firstPosition()) : null;
         return (first instanceof CompactedRecord compacted ? compacted.storedBytes() : 0)
                 + log.sizeBytes()
-                + cells.stream().mapToLong(cell -> cell.sizeBytes).sum();
+                + stateBytes
+                + otherBytes;
     }
 
     /** Applies the effect of a crash at the given time to the stored data. */

@@ -1,0 +1,12 @@
+package dev.lockstep.node;
+
+/**
+ * A value in a {@link Storage} cell that holds a node's application state and is written incrementally, so it occupies more space
+ * than its last write. Several such values are versions that share their pages, and only the largest counts.
+ */
+@Internal
+public interface StoredState {
+
+    /** Returns the disk space that the whole state occupies. */
+    long storedBytes();
+}
