@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.RaftEvent.BatchReleased;
@@ -60,7 +61,9 @@ class MeasuresTest {
                 0,
                 new RaftEvent.RoleChanged(1, RoleName.LEADER, RoleName.FOLLOWER, RoleChange.QUORUM_LOST));
 
-        assertThat(reported(leadership, 20)).containsEntry("quorumsLost", 1L).containsEntry("leaderlessSeconds", 14.0);
+        assertThat(reported(leadership, 20))
+                .containsEntry("quorumsLost", 1L)
+                .containsEntry("leaderlessSeconds", LowerBound.when(true, 14.0));
     }
 
     @Test
@@ -68,7 +71,7 @@ class MeasuresTest {
         commit(1, 0, 1);
         leadership.observe(6 * SECOND, 0, new NodeLifecycle.Crashed(DiskFate.KEEP));
 
-        assertThat(reported(leadership, 20)).containsEntry("leaderlessSeconds", 14.0);
+        assertThat(reported(leadership, 20)).containsEntry("leaderlessSeconds", LowerBound.when(true, 14.0));
     }
 
     @Test

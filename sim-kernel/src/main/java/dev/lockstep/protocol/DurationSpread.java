@@ -2,6 +2,7 @@ package dev.lockstep.protocol;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.node.Internal;
 import java.util.Arrays;
 
 /**
@@ -14,6 +15,7 @@ public final class DurationSpread {
 
     private long[] nanos = new long[8];
     private int count;
+    private long shortestOpenNanos = Long.MAX_VALUE;
 
     /** Records a duration. Samples after the first 65,536 are ignored. */
     public void add(long durationNanos) {
@@ -24,6 +26,19 @@ public final class DurationSpread {
             nanos = Arrays.copyOf(nanos, 2 * count);
         }
         nanos[count++] = durationNanos;
+    }
+
+    /** Marks a recorded duration as one that had not ended when the run did. */
+    @Internal
+    public void markOpen(long durationNanos) {
+        shortestOpenNanos = Math.min(shortestOpenNanos, durationNanos);
+    }
+
+    /** Returns {@link #percentileSeconds}, as a {@link LowerBound} if an open duration could still raise it. */
+    @Internal
+    public Number censoredPercentileSeconds(double percent) {
+        double seconds = percentileSeconds(percent);
+        return LowerBound.when(shortestOpenNanos / NANOS_PER_SECOND <= seconds, seconds);
     }
 
     /** Returns the number of recorded samples. */
@@ -47,7 +62,7 @@ public final class DurationSpread {
      * absent if there are no samples.
      */
     public void report(String name, Measure.Report report) {
-        report.putIf(count > 0, name + "P50", percentileSeconds(50));
-        report.putIf(count > 0, name + "P95", percentileSeconds(95));
+        report.putIf(count > 0, name + "P50", censoredPercentileSeconds(50));
+        report.putIf(count > 0, name + "P95", censoredPercentileSeconds(95));
     }
 }

@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import static dev.lockstep.replication.ClientMessage.NOBODY;
 
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
@@ -59,12 +60,13 @@ final class GroupMeasure implements Measure {
 
     @Override
     public void report(long endNanos, Report report) {
-        if (leaders.leader() == NOBODY) {
+        boolean isOpen = leaders.leader() == NOBODY;
+        if (isOpen) {
             endLeaderlessPeriod(endNanos);
         }
         report.put("elections", elections);
-        report.put("leaderlessSeconds", leaderlessNanos / NANOS_PER_SECOND);
-        report.put("longestLeaderlessSeconds", longestNanos / NANOS_PER_SECOND);
+        report.put("leaderlessSeconds", LowerBound.when(isOpen, leaderlessNanos / NANOS_PER_SECOND));
+        report.put("longestLeaderlessSeconds", LowerBound.when(isOpen, longestNanos / NANOS_PER_SECOND));
         report.put("snapshotsInstalled", snapshotsInstalled);
     }
 

@@ -293,7 +293,8 @@ public final class RunReport {
         List<FaultImpact> worst = impacts.size() <= Timeline.MAX_FAULTS
                 ? impacts
                 : impacts.stream()
-                        .sorted(Comparator.comparingDouble(FaultImpact::outageSeconds)
+                        .sorted(Comparator.comparing(FaultImpact::outageOpen)
+                                .thenComparingDouble(FaultImpact::outageSeconds)
                                 .reversed())
                         .limit(Timeline.MAX_FAULTS)
                         .toList();
@@ -301,10 +302,10 @@ public final class RunReport {
             table.row(impact.fault(), outage(impact), recovery(impact));
         }
         if (impacts.size() > worst.size()) {
-            double shortest = worst.get(worst.size() - 1).outageSeconds();
+            FaultImpact last = worst.get(worst.size() - 1);
             table.row(
                     "and " + ReportNumbers.integer(impacts.size() - worst.size()) + " more, at most",
-                    ReportNumbers.thousandths(shortest),
+                    last.outageOpen() ? "unknown" : ReportNumbers.thousandths(last.outageSeconds()),
                     "");
         }
         return table;
@@ -312,6 +313,9 @@ public final class RunReport {
 
     /** Formats the outage, or returns a dash if the fault caused none. */
     private static String outage(FaultImpact impact) {
+        if (impact.outageOpen()) {
+            return ReportNumbers.ABOVE + ReportNumbers.thousandths(impact.outageSeconds());
+        }
         return impact.outageSeconds() == 0 ? ReportNumbers.NONE : ReportNumbers.thousandths(impact.outageSeconds());
     }
 

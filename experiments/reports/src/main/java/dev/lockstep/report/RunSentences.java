@@ -73,7 +73,7 @@ final class RunSentences {
         if (startup != null && ordinary != null && startup.doubleValue() > ordinary.doubleValue()) {
             text += "; start-up took " + seconds(result, Availability.STARTUP)
                     + (result.window() == null || result.window().includesStartup()
-                            ? " and counts in latency, not here"
+                            ? " and counts in latency"
                             : " and is not measured");
         }
         return Optional.of(text);

@@ -9,6 +9,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.DurationSpread;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,9 @@ public final class Availability implements Measure {
 
     /** The longest wait of any client. */
     public static final String LONGEST_UNSERVED = "longestUnservedSeconds";
+
+    /** The longest wait of any group for a successful write. */
+    public static final String LONGEST_WITHOUT_WRITE = "longestWithoutWriteSeconds";
 
     /** The longest {@link Startup} of any group. */
     public static final String STARTUP = "startupSeconds";
@@ -77,7 +82,7 @@ public final class Availability implements Measure {
     /** The threshold is final only at the end. To bound memory, longer lists of waits are filtered by its current value. */
     private static final int MAX_UNFILTERED_WAITS = 16_384;
 
-    private static final int LONGS_PER_WAIT = 5;
+    private static final int LONGS_PER_WAIT = 6;
 
     private final long measuredFromNanos;
     private final OutageThreshold threshold;
@@ -87,21 +92,29 @@ public final class Availability implements Measure {
     private final Startup startup;
     private final OutageCounter counter = new OutageCounter();
     private final RequestAvailability requests;
+    private final ObservedPeriod period;
+    private final OutageCauses causes;
+    private final LongestWait longestUnserved;
+    private final LongestWait longestWithoutWrite;
 
     /** Finished waits that may be outages, flattened into the components of {@link Outage} and a backlog flag. */
     private long[] waits = new long[16 * LONGS_PER_WAIT];
 
     private int used;
     private long lastEventNanos;
-    private long longestUnservedNanos;
+    private long lastFaultNanos = NONE;
+
+    /** The latest invocation of an operation that has succeeded. */
+    private long lastServedRequestNanos = NONE;
 
     /**
      * One outage of one group.
      *
      * @param resumedNanos the time of the group's next success, or {@link #NEVER}; later than {@code untilNanos} if the
      *     clients went idle
+     * @param servedNanos the time of the previous success, or -1
      */
-    public record Outage(int group, long fromNanos, long untilNanos, long resumedNanos) {
+    public record Outage(int group, long fromNanos, long untilNanos, long resumedNanos, long servedNanos) {
 
         /** Returns the duration of the outage. */
         public long nanos() {
@@ -116,16 +129,32 @@ public final class Availability implements Measure {
      * @param regionOf maps the node id of a client to its region
      * @param deadline the latency within which a request must succeed
      */
-    public Availability(ClientMeasure source, IntFunction<String> regionOf, Workload workload, Duration deadline) {
+    public Availability(
+            ClientMeasure source,
+            IntFunction<String> regionOf,
+            Workload workload,
+            Duration deadline,
+            ObservedPeriod period,
+            OutageCauses causes) {
         Cluster cluster = source.cluster();
         OperationTracker tracker = source.tracker();
         int groupCount = tracker.groups();
+        this.period = period;
+        this.causes = causes;
+        this.longestUnserved = new LongestWait(period);
+        this.longestWithoutWrite = new LongestWait(period);
         this.measuredFromNanos = source.fromNanos();
         this.deadline = Deadline.of(deadline);
         this.threshold = new OutageThreshold(cluster, groupCount, regionOf);
         this.startup = source.bounds().startup();
         this.requests = new RequestAvailability(
-                cluster.clients(), tracker, this.deadline, new ThinkTimes(workload), startup, measuredFromNanos);
+                cluster.clients(),
+                tracker,
+                this.deadline,
+                new ThinkTimes(workload),
+                startup,
+                measuredFromNanos,
+                period);
         this.groups = new Group[groupCount];
         this.clients = new Client[cluster.clients()];
         Arrays.setAll(groups, Group::new);
@@ -155,7 +184,7 @@ public final class Availability implements Measure {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof FaultEvent.Began began
                 && FaultType.of(began.fault()).scope() != FaultType.Scope.PLAN) {
-            startup.faultBegan(timeNanos);
+            lastFaultNanos = timeNanos;
             counter.faultBegan(timeNanos);
         }
     }
@@ -165,12 +194,58 @@ public final class Availability implements Measure {
         return threshold.nanos() / OutageThreshold.FACTOR;
     }
 
-    /** Returns the outages of all groups in a run that ended at {@code endNanos}, sorted by start time. */
+    /** Returns the longest wait that counts as ordinary latency. */
+    public long thresholdNanos() {
+        return threshold.nanos();
+    }
+
+    public ObservedPeriod period() {
+        return period;
+    }
+
+    public OutageCauses causes() {
+        return causes;
+    }
+
+    /** Returns whether the run ended before service resumed after an outage that is not a background delay. */
+    public boolean isOpen(Outage outage) {
+        return outage.resumedNanos == NEVER && mayLast(outage);
+    }
+
+    /** Returns whether an outage that overlaps the observed period may extend beyond it. */
+    public boolean isTruncated(Outage outage) {
+        return isOpen(outage) || (period.endsDuring(outage) && mayLast(outage));
+    }
+
+    private boolean mayLast(Outage wait) {
+        return !startup.hasServed(wait.group) || causes.mayLast(wait, threshold.recentNanos());
+    }
+
+    /** Returns whether requests have waited since the last fault began, and none that followed it has succeeded. */
+    public boolean isLastFaultUndecided(long endNanos) {
+        return lastFaultNanos > lastServedRequestNanos
+                && lastFaultNanos < endNanos
+                && period.untilNanos() >= endNanos
+                && Arrays.stream(groups).anyMatch(group -> group.isUnservedAfter(lastFaultNanos));
+    }
+
+    /** Returns a test of whether an unfinished wait of any length is more than a request in flight or a background delay. */
+    Predicate<Outage> openWaits(long endNanos) {
+        boolean isUndecided = isLastFaultUndecided(endNanos);
+        long thresholdNanos = threshold.nanos();
+        return wait -> isUndecided || (wait.resumedNanos == NEVER && wait.nanos() > thresholdNanos && mayLast(wait));
+    }
+
+    int groupOf(int client) {
+        return clients[client].group.index;
+    }
+
+    /** Returns the outages of all groups in a whole run that ended at {@code endNanos}, sorted by start time. */
     public List<Outage> outages(long endNanos) {
         dropOrdinaryWaits();
         List<Outage> all = new ArrayList<>();
         for (int i = 0; i < used; i += LONGS_PER_WAIT) {
-            all.add(new Outage((int) waits[i], waits[i + 1], waits[i + 2], waits[i + 3]));
+            all.add(new Outage((int) waits[i], waits[i + 1], waits[i + 2], waits[i + 3], waits[i + 4]));
         }
         long plainNanos = threshold.nanos();
         long backlogNanos = threshold.backlogNanos();
@@ -178,7 +253,7 @@ public final class Availability implements Measure {
             long thresholdNanos = group.hasBacklog() ? backlogNanos : plainNanos;
             group.unfinished(endNanos, group.newestPendingAtAnyClient() != NONE, (from, until, resumed) -> {
                 if (until - group.measured(from) > thresholdNanos) {
-                    all.add(new Outage(group.index, group.measured(from), until, resumed));
+                    all.add(new Outage(group.index, group.measured(from), until, resumed, group.lastSuccessNanos));
                 }
             });
         }
@@ -190,41 +265,61 @@ public final class Availability implements Measure {
     public void report(long endNanos, Report report) {
         List<Outage> outages = outages(endNanos);
         boolean wasUnderLoad = lastEventNanos >= Math.max(startup.firstInvokedNanos(), measuredFromNanos);
-        if (!wasUnderLoad && outages.isEmpty()) {
+        if ((!wasUnderLoad && outages.isEmpty()) || endNanos < period.fromNanos()) {
             return;
         }
         requests.report(endNanos, report);
         report.put(DEADLINE, deadline.nanos() / NANOS_PER_SECOND);
         startup.longestNanos().ifPresent(nanos -> report.put(STARTUP, nanos / NANOS_PER_SECOND));
-        report.put(LONGEST_UNSERVED, longestUnservedNanos(endNanos) / NANOS_PER_SECOND);
-        reportOutages(outages, report);
+        reportWaits(endNanos, report);
+        reportOutages(
+                outages.stream().filter(outage -> observedNanos(outage) > 0).toList(),
+                isLastFaultUndecided(endNanos),
+                report);
     }
 
-    private long longestUnservedNanos(long endNanos) {
-        long[] longest = {longestUnservedNanos};
-        for (Client client : clients) {
-            client.unfinished(
-                    endNanos,
-                    client.newestPendingId != NONE,
-                    (from, until, resumed) -> longest[0] = Math.max(longest[0], until - client.group.measured(from)));
-        }
-        return longest[0];
+    private long observedNanos(Outage outage) {
+        return period.overlapNanos(outage.fromNanos, outage.untilNanos);
     }
 
-    private void reportOutages(List<Outage> outages, Report report) {
+    private void reportWaits(long endNanos, Report report) {
+        List<Outage> ofClients = new ArrayList<>();
+        Arrays.stream(clients).forEach(client -> client.addUnfinished(endNanos, ofClients));
+        List<Outage> ofWrites = new ArrayList<>();
+        Arrays.stream(groups).forEach(group -> group.writes.addUnfinished(endNanos, ofWrites));
+        Predicate<Outage> isOpen = openWaits(endNanos);
+        report.put(LONGEST_UNSERVED, longestUnserved.seconds(ofClients, isOpen).orElse(0.0));
+        longestWithoutWrite.seconds(ofWrites, isOpen).ifPresent(seconds -> report.put(LONGEST_WITHOUT_WRITE, seconds));
+    }
+
+    private void reportOutages(List<Outage> outages, boolean isUndecided, Report report) {
         long[] downNanos = new long[groups.length];
         DurationSpread spread = new DurationSpread();
-        for (Outage outage : outages) {
-            downNanos[outage.group] += outage.nanos();
-            spread.add(outage.nanos());
+        if (isUndecided && outages.stream().noneMatch(this::isOpen)) {
+            spread.markOpen(0);
         }
-        report.put(DOWNTIME, Arrays.stream(downNanos).max().orElseThrow() / NANOS_PER_SECOND);
-        report.put(LONGEST, outages.stream().mapToLong(Outage::nanos).max().orElse(0) / NANOS_PER_SECOND);
+        for (Outage outage : outages) {
+            downNanos[outage.group] += observedNanos(outage);
+            spread.add(observedNanos(outage));
+            if (isTruncated(outage)) {
+                spread.markOpen(observedNanos(outage));
+            }
+        }
+        // the total within a window is exact, even if an outage continues after it
+        boolean isTotalOpen =
+                isUndecided || outages.stream().anyMatch(outage -> isOpen(outage) && !period.endsDuring(outage));
+        boolean isLongestOpen = isUndecided || outages.stream().anyMatch(this::isTruncated);
+        long longestNanos =
+                outages.stream().mapToLong(this::observedNanos).max().orElse(0);
+        report.put(
+                DOWNTIME,
+                LowerBound.when(isTotalOpen, Arrays.stream(downNanos).max().orElseThrow() / NANOS_PER_SECOND));
+        report.put(LONGEST, LowerBound.when(isLongestOpen, longestNanos / NANOS_PER_SECOND));
         report.put(INTERRUPTIONS, (long) outages.size());
         report.put(OUTAGES, counter.count(outages, groups.length));
         report.put(THRESHOLD, threshold.nanos() / NANOS_PER_SECOND);
-        report.put(DOWNTIME + "P50", spread.percentileSeconds(50));
-        report.put(DOWNTIME + "P95", spread.percentileSeconds(95));
+        report.put(DOWNTIME + "P50", spread.censoredPercentileSeconds(50));
+        report.put(DOWNTIME + "P95", spread.censoredPercentileSeconds(95));
     }
 
     private void store(Group group, long fromNanos, long untilNanos, long resumedNanos) {
@@ -238,6 +333,7 @@ public final class Availability implements Measure {
         waits[used++] = fromNanos;
         waits[used++] = untilNanos;
         waits[used++] = resumedNanos;
+        waits[used++] = group.lastSuccessNanos;
         waits[used++] = group.hasBacklog() ? 1 : 0;
     }
 
@@ -255,7 +351,7 @@ public final class Availability implements Measure {
         long backlogNanos = threshold.backlogNanos();
         int retained = 0;
         for (int i = 0; i < used; i += LONGS_PER_WAIT) {
-            if (waits[i + 2] - waits[i + 1] > (waits[i + 4] == 1 ? backlogNanos : plainNanos)) {
+            if (waits[i + 2] - waits[i + 1] > (waits[i + 5] == 1 ? backlogNanos : plainNanos)) {
                 System.arraycopy(waits, i, waits, retained, LONGS_PER_WAIT);
                 retained += LONGS_PER_WAIT;
             }
@@ -268,7 +364,7 @@ public final class Availability implements Measure {
         public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {
             advanceTo(timeNanos);
             threshold.invoked(lastEventNanos, client, operationId, isReadOnly);
-            clients[client].begin(lastEventNanos, operationId);
+            clients[client].begin(lastEventNanos, operationId, isReadOnly);
         }
 
         @Override
@@ -276,6 +372,12 @@ public final class Availability implements Measure {
             advanceTo(timeNanos);
             threshold.ended(lastEventNanos, client, operation.id, operation.isSuccess());
             clients[client].end(lastEventNanos, operation.id, operation.isSuccess());
+            if (!operation.isReadOnly) {
+                clients[client].group.writeEnded(lastEventNanos, operation);
+            }
+            if (operation.isSuccess()) {
+                lastServedRequestNanos = Math.max(lastServedRequestNanos, operation.startNanos);
+            }
             requests.ended(lastEventNanos, client, operation);
         }
 
@@ -302,12 +404,15 @@ public final class Availability implements Measure {
             this.group = group;
         }
 
-        void begin(long timeNanos, long id) {
-
+        void begin(long timeNanos, long id, boolean isReadOnly) {
             invoked(timeNanos, id);
             if (!isLeftBehind()) {
                 group.invoked(timeNanos, id);
                 group.newestClient = this;
+                if (!isReadOnly) {
+                    group.writes.invoked(timeNanos, id);
+                    group.newestWriter = this;
+                }
             }
         }
 
@@ -327,6 +432,9 @@ public final class Availability implements Measure {
             boolean wasAwaited = newestPendingId > group.newestSucceededId;
             unfinished(timeNanos, newestPendingId != NONE, this::waited);
             forget();
+            if (group.newestWriter == this) {
+                group.writes.failed(timeNanos, group.writes.newestPendingId);
+            }
             if (wasAwaited) {
                 group.failed(timeNanos, group.newestPendingId);
                 group.newestPendingId = group.newestPendingAtAnyClient();
@@ -344,32 +452,59 @@ public final class Availability implements Measure {
 
         @Override
         void waited(long fromNanos, long untilNanos, long resumedNanos) {
-            longestUnservedNanos = Math.max(longestUnservedNanos, untilNanos - group.measured(fromNanos));
+            longestUnserved.add(group.index, group.measured(fromNanos), untilNanos, lastSuccessNanos);
+            if (lastSuccessNanos != NONE && !startup.isSettling(group.index, fromNanos)) {
+                causes.waited(untilNanos - fromNanos);
+            }
+        }
+
+        /** Service has resumed for a client that gave up, if its group went on serving for longer than it had waited. */
+        void addUnfinished(long endNanos, List<Outage> all) {
+            unfinished(endNanos, newestPendingId != NONE, (from, until, never) -> {
+                long resumed = group.lastSuccessNanos - until > until - from ? group.lastSuccessNanos : never;
+                all.add(new Outage(group.index, group.measured(from), until, resumed, lastSuccessNanos));
+            });
         }
     }
 
     private final class Group extends Waiter {
 
         final int index;
+        final WriteWaits writes;
 
         /** The client of the newest pending operation. */
         @Nullable
         Client newestClient;
 
+        @Nullable
+        Client newestWriter;
+
         Group(int index) {
             this.index = index;
+            this.writes = new WriteWaits(index, startup, period, measuredFromNanos, longestWithoutWrite);
+        }
+
+        void writeEnded(long timeNanos, OperationSummary write) {
+            if (write.isSuccess()) {
+                writes.succeeded(timeNanos, write.id);
+                if (newestWriter != null && newestWriter.isLeftBehind()) {
+                    writes.forget();
+                }
+            } else {
+                writes.failed(timeNanos, write.id);
+            }
         }
 
         @Override
         void waited(long fromNanos, long untilNanos, long resumedNanos) {
-            if (!startup.isSettling(index, untilNanos)) {
+            if (period.isFixed() || !startup.isSettling(index, untilNanos)) {
                 store(this, measured(fromNanos), untilNanos, resumedNanos);
             }
         }
 
         /** Clamps a time to the end of the start-up and of the warm-up. */
         long measured(long timeNanos) {
-            return Math.max(timeNanos, Math.max(measuredFromNanos, startup.endNanos(index)));
+            return Math.max(timeNanos, Math.max(measuredFromNanos, period.isFixed() ? 0 : startup.endNanos(index)));
         }
 
         void ignoreClientLeftBehind() {

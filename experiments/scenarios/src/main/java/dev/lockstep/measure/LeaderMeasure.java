@@ -14,9 +14,11 @@ import dev.lockstep.protocol.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ public final class LeaderMeasure implements Measure {
     private final Class<?>[] membershipEvents;
     private final int[] leaders;
     private final LeaderReach reach;
+    private final BitSet faultyGroups = new BitSet();
     private final UnavailableGroups unavailable;
     private final @Nullable MachineLeaders machines;
 
@@ -121,7 +124,7 @@ public final class LeaderMeasure implements Measure {
         }
     }
 
-    private static boolean isAny(Class<?>[] types, ProtocolEvent event) {
+    static boolean isAny(Class<?>[] types, ProtocolEvent event) {
         for (Class<?> type : types) {
             if (type.isInstance(event)) {
                 return true;
@@ -136,7 +139,11 @@ public final class LeaderMeasure implements Measure {
                     .map(ids::groupOf)
                     .distinct()
                     .forEach(group -> {
-                        unavailable.endStartup(group);
+                        faultyGroups.set(group);
+                        if (GroupIds.leaderOf(roles, group) != NO_NODE
+                                || !FaultHarm.isConfinedToItsNodes(event.fault())) {
+                            unavailable.endStartup(group);
+                        }
                         update(group);
                     });
         }
@@ -156,7 +163,15 @@ public final class LeaderMeasure implements Measure {
             machines.leaderChanged(group, leaders[group], leader);
         }
         leaders[group] = leader;
+        if (faultyGroups.get(group) && unavailable.isStarting(group) && !canElect(group)) {
+            unavailable.endStartup(group);
+        }
         unavailable.update(group, leader != NO_NODE && reach.reachesQuorum(leader, quorums.get(group)));
+    }
+
+    private boolean canElect(int group) {
+        return IntStream.range(0, ids.one().replicas())
+                .anyMatch(replica -> reach.reachesQuorum(ids.inRun(group, replica), quorums.get(group)));
     }
 
     @Override

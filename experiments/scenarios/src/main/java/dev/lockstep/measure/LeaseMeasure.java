@@ -2,15 +2,18 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation.Put;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.workload.Renewals;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -31,12 +34,14 @@ public final class LeaseMeasure implements Measure {
     private final Renewals workload;
     private final Cluster cluster;
     private final long stopNanos;
+    private final Availability availability;
     private final List<Lease> leases;
     private long expiries;
     private long longestNanos = NOT_DUE;
 
     /** Creates the measure for one run, in which the renewals stop at {@code loadEnd}. */
-    public LeaseMeasure(Renewals workload, Cluster cluster, Duration loadEnd) {
+    public LeaseMeasure(Renewals workload, Cluster cluster, Duration loadEnd, Availability availability) {
+        this.availability = availability;
         this.workload = workload;
         this.cluster = cluster;
         this.stopNanos = loadEnd.toNanos();
@@ -81,13 +86,28 @@ public final class LeaseMeasure implements Measure {
     public void report(long endNanos, Report report) {
         long allExpiries = expiries;
         long maxNanos = longestNanos;
-        for (Lease lease : leases) {
+        Predicate<Outage> isOpen = availability.openWaits(endNanos);
+        boolean mayGrow = false;
+        boolean mayExpire = false;
+        for (int client = 0; client < leases.size(); client++) {
+            Lease lease = leases.get(client);
             long openNanos = elapsedNanos(lease, endNanos);
+            long renewedNanos = lease.dueNanos - workload.period().toNanos();
+            Outage wait = new Outage(
+                    availability.groupOf(client),
+                    lease.dueNanos,
+                    lease.dueNanos + openNanos,
+                    Availability.NEVER,
+                    renewedNanos);
+            if (openNanos > 0 && isOpen.test(wait)) {
+                mayGrow = true;
+                mayExpire |= !isExpiry(openNanos);
+            }
             allExpiries += isExpiry(openNanos) ? 1 : 0;
             maxNanos = Math.max(maxNanos, openNanos);
         }
-        report.putIf(maxNanos != NOT_DUE, EXPIRIES, allExpiries);
-        report.putIf(maxNanos != NOT_DUE, LONGEST, maxNanos / NANOS_PER_SECOND);
+        report.putIf(maxNanos != NOT_DUE, EXPIRIES, LowerBound.when(mayExpire, allExpiries));
+        report.putIf(maxNanos != NOT_DUE, LONGEST, LowerBound.when(mayGrow, maxNanos / NANOS_PER_SECOND));
     }
 
     /** Returns how long the renewal of a lease has been due. A holder cannot retry after the stop, so time ends there. */

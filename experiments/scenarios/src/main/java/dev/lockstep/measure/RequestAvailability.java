@@ -18,6 +18,7 @@ final class RequestAvailability {
     private final ThinkTimes thinkTimes;
     private final Startup startup;
     private final long measuredFromNanos;
+    private final ObservedPeriod period;
     private final OperationTracker tracker;
     private final Tallies counted;
 
@@ -32,7 +33,9 @@ final class RequestAvailability {
             Deadline deadline,
             ThinkTimes thinkTimes,
             Startup startup,
-            long measuredFromNanos) {
+            long measuredFromNanos,
+            ObservedPeriod period) {
+        this.period = period;
         this.tracker = tracker;
         this.groups = tracker.groups();
         this.deadline = deadline;
@@ -49,7 +52,7 @@ final class RequestAvailability {
         }
         int group = client % groups;
         boolean isServed = operation.isSuccess() && deadline.isMet(operation.startNanos, timeNanos);
-        if (isServed || !isExcused(operation, timeNanos, startup.provisionalEndNanos(group))) {
+        if (isServed || period.isFixed() || !isExcused(operation, timeNanos, startup.provisionalEndNanos(group))) {
             count(counted, client, operation, isServed, timeNanos);
         } else if (!startup.hasServed(group)) {
             Tallies ofGroup = provisional.get(group);
@@ -74,8 +77,16 @@ final class RequestAvailability {
 
     private void count(Tallies tallies, int index, OperationSummary operation, boolean isServed, long endNanos) {
         long startNanos = operation.startNanos;
-        long nanos = endNanos - (isServed ? startNanos : countedFromNanos(operation));
         long thinkNanos = thinkTimes.nanosAt(startNanos);
+        // an earlier request of a closed loop represents those that it displaces from the period
+        boolean isEarly = startNanos < period.fromNanos()
+                && (thinkNanos == ThinkTimes.OPEN_LOOP || deadline.isMet(period.fromNanos(), endNanos));
+        if (isEarly || startNanos >= period.untilNanos()) {
+            return;
+        }
+        long nanos = isServed
+                ? endNanos - startNanos
+                : Math.max(0, period.overlapNanos(countedFromNanos(operation), endNanos));
         tallies.byClient[index].add(isServed, nanos, thinkNanos);
         tallies.byKind[operation.isReadOnly ? READS : WRITES].add(isServed, nanos, thinkNanos);
         int kind = Availability.KINDS.indexOf(operation.kind);
@@ -85,7 +96,7 @@ final class RequestAvailability {
     }
 
     private long countedFromNanos(OperationSummary operation) {
-        long startupEndNanos = startup.endNanos(operation.invoker % groups);
+        long startupEndNanos = period.isFixed() ? 0 : startup.endNanos(operation.invoker % groups);
         return Math.max(operation.startNanos, Math.max(measuredFromNanos, startupEndNanos));
     }
 
@@ -100,6 +111,9 @@ final class RequestAvailability {
         });
         report.put(Availability.OVERDUE, countOverdue(all, endNanos));
         RequestTally overall = new RequestTally().include(all.byKind[READS]).include(all.byKind[WRITES]);
+        if (overall.isEmpty() && !period.equals(ObservedPeriod.WHOLE_RUN)) {
+            return;
+        }
         report.put(Availability.FRACTION, overall.fraction(overall));
         List<String> names = new ArrayList<>(
                 Availability.KINDS.stream().map(Availability::ofKind).toList());

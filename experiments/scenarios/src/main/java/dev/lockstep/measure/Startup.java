@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * Tracks the start-up of each group: from its first request to its first success, or to the first fault of the run if
+ * Tracks the start-up of each group: from its first request to its first success, or to the first {@linkplain FaultHarm harmful} fault if
  * that is earlier. A group that never serves a request has no start-up, so all of its waiting is downtime.
  */
 final class Startup {
@@ -16,6 +16,8 @@ final class Startup {
     private final long[] firstInvokedNanos;
     private final long[] firstSuccessNanos;
     private long firstFaultNanos = NEVER;
+    private long anyFaultNanos = NEVER;
+    private long faultInServiceNanos = NEVER;
 
     /** The groups whose first request comes later than this after the first success are not waited for. */
     private final long graceNanos;
@@ -63,8 +65,26 @@ final class Startup {
         return firstFaultNanos;
     }
 
+    void setFirstFault(long timeNanos) {
+        firstFaultNanos = timeNanos;
+    }
+
+    /** Records the start of a fault, which may be harmless. */
     void faultBegan(long timeNanos) {
-        firstFaultNanos = Math.min(firstFaultNanos, timeNanos);
+        anyFaultNanos = Math.min(anyFaultNanos, timeNanos);
+        if (timeNanos >= readyNanos()) {
+            faultInServiceNanos = Math.min(faultInServiceNanos, timeNanos);
+        }
+    }
+
+    /** Returns the start of the first fault, harmless or not, or NEVER. */
+    long anyFaultNanos() {
+        return anyFaultNanos;
+    }
+
+    /** Returns the start of the first fault after the start-up, harmless or not, or NEVER. */
+    long faultInServiceNanos() {
+        return faultInServiceNanos;
     }
 
     boolean hasServed(int group) {
@@ -86,7 +106,7 @@ final class Startup {
 
     /**
      * Returns whether clients may still be discovering the first leader: just after the first success, and before any
-     * fault.
+     * harmful fault.
      */
     boolean isSettling(int group, long timeNanos) {
         return timeNanos < firstFaultNanos && timeNanos - firstSuccessNanos[group] <= SETTLING_NANOS;

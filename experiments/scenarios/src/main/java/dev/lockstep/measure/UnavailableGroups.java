@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import java.time.Duration;
 import java.util.BitSet;
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * Counts the unavailable groups over time. As in {@link Startup}, a group's first election is not counted, unless a
- * fault disrupts the group earlier or it never becomes available.
+ * fault delays it or it never becomes available.
  */
 final class UnavailableGroups {
 
@@ -52,6 +53,10 @@ final class UnavailableGroups {
         return (int) Math.min(INTERVALS - 1, timeNanos / intervalNanos);
     }
 
+    boolean isStarting(int group) {
+        return !started.get(group);
+    }
+
     void endStartup(int group) {
         started.set(group);
     }
@@ -79,6 +84,8 @@ final class UnavailableGroups {
         report.put(
                 LeaderMeasure.UNAVAILABLE_MAX,
                 peaks().stream().mapToInt(Integer::intValue).max().orElseThrow());
-        report.put(LeaderMeasure.UNAVAILABLE_SECONDS, (groupNanos + neverStarted * nowNanos) / NANOS_PER_SECOND);
+        report.put(
+                LeaderMeasure.UNAVAILABLE_SECONDS,
+                LowerBound.when(count + neverStarted > 0, (groupNanos + neverStarted * nowNanos) / NANOS_PER_SECOND));
     }
 }

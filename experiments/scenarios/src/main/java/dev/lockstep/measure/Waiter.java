@@ -67,6 +67,11 @@ abstract class Waiter {
         waitingSinceNanos = newestPendingId == NONE ? NONE : timeNanos;
     }
 
+    /** Returns whether the current wait has lasted beyond a time that has passed. */
+    final boolean isUnservedAfter(long timeNanos) {
+        return waitingSinceNanos != NONE && (newestPendingId != NONE || lastFailureNanos > timeNanos);
+    }
+
     /** Drops the current wait and its operations. */
     final void forget() {
         waitingSinceNanos = NONE;

@@ -70,7 +70,12 @@ public final class WindowBounds {
         return Math.max(load.startNanos(), Math.min(settledNanos, firstDisturbanceNanos()));
     }
 
-    /** Returns the time of the first fault, or of the first other disturbance after the start-up. No warm-up lasts longer. */
+    /** Returns the latest end of a detected warm-up, which must not hide even a harmless fault. */
+    public long warmUpLimitNanos() {
+        return Math.min(firstDisturbanceNanos(), Math.max(startup.anyFaultNanos(), openingNanos()));
+    }
+
+    /** Returns the time of the first harmful fault, or of the first other disturbance after the start-up. */
     public long firstDisturbanceNanos() {
         return Math.min(
                 startup.firstFaultNanos(),
@@ -92,7 +97,10 @@ public final class WindowBounds {
     boolean measures(long startNanos, long endNanos) {
         return contains(startNanos)
                 || (load.contains(startNanos)
-                        && endNanos > firstDisturbanceNanos()
+                        && endNanos
+                                > Math.min(
+                                        firstDisturbanceNanos(),
+                                        Math.max(startup.faultInServiceNanos(), openingNanos()))
                         && (startNanos >= startup.readyNanos() || includesStartup()));
     }
 

@@ -177,11 +177,11 @@ public final class CommonMetrics {
             Metric.seconds("outageMaxSeconds", "Longest outage that clients saw after a fault.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load, or throughput did not come back")
-                    .revised(3),
+                    .revised(4),
             Metric.seconds(
                             "peakRecoverySeconds",
                             "Longest time from the end of a load peak until its backlog was cleared.")
@@ -245,32 +245,33 @@ public final class CommonMetrics {
                             "Fraction of the requests after start-up that succeeded within the deadline; 0 if none did.")
                     .higherIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("downtimeSeconds", "Total length of the outages that clients saw, in the worst group.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds("longestDowntimeSeconds", "Longest outage that clients saw.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds("downtimeSecondsP50", "Median length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(2),
+                    .revised(3),
             Metric.count("outages", "Outages that clients saw; repeated interruptions with one cause count as one.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.count(
                             "interruptions",
                             "Outages with each repeated interruption counted separately, as in their lengths.")
                     .lowerIsBetter()
-                    .absentWhen("no operation was invoked"),
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
             Metric.seconds(
                             "outageThresholdSeconds",
                             "Longest wait that counts as ordinary latency and not as an outage.")
@@ -288,7 +289,8 @@ public final class CommonMetrics {
                     .revised(1),
             Metric.of("storedBytesPerNode", Metric.Unit.BYTES, "Mean size of a replica's data on disk at the end.")
                     .lowerIsBetter()
-                    .absentWhen("the run was on real threads"),
+                    .absentWhen("the run was on real threads")
+                    .revised(1),
             MemoryMetrics.MAX_METRIC,
             MemoryMetrics.MEAN_METRIC,
             MemoryMetrics.GROWTH_METRIC,
@@ -318,17 +320,25 @@ public final class CommonMetrics {
             availabilityOfKind("delete"),
             Metric.fraction(Availability.WORST_CLIENT, "Lowest availability of any client.")
                     .higherIsBetter()
-                    .absentWhen("no operation was invoked"),
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
             Metric.seconds(
                             Availability.LONGEST_UNSERVED,
                             "Longest time after start-up that a client waited without any success.")
                     .lowerIsBetter()
-                    .absentWhen("no operation was invoked"),
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
+            Metric.seconds(
+                            Availability.LONGEST_WITHOUT_WRITE,
+                            "Longest time after start-up in which writes waited and none succeeded, in the worst group.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no write after start-up"),
             Metric.seconds(
                             Availability.STARTUP,
-                            "Time from the first request to the first success or fault, in the slowest group.")
+                            "Time from the first request to the first success or harmful fault, in the slowest group.")
                     .lowerIsBetter()
-                    .absentWhen("no operation succeeded, in one of the groups or at all"),
+                    .absentWhen("no operation succeeded, in one of the groups or at all")
+                    .revised(1),
             Metric.count(Availability.OVERDUE, "Pending operations that had missed the deadline at the end of the run.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked"),
@@ -395,7 +405,8 @@ public final class CommonMetrics {
     private static Metric availabilityOf(String name, String kind) {
         return Metric.fraction(name, "Availability of " + kind + " requests.")
                 .higherIsBetter()
-                .absentWhen("no such request was counted");
+                .absentWhen("no such request was counted")
+                .revised(1);
     }
 
     /** Returns the metrics for one phase of a protocol's operations. */

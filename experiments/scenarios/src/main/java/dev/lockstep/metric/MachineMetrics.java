@@ -53,12 +53,14 @@ public final class MachineMetrics {
                     .absentWhen("there are no machines, or no leader served an operation"),
             Metric.count(LeaderMeasure.UNAVAILABLE_MAX, "Most groups at once without a leader that reaches a quorum.")
                     .lowerIsBetter()
-                    .absentWhen(NO_GROUPS),
+                    .absentWhen(NO_GROUPS)
+                    .revised(1),
             Metric.seconds(
                             LeaderMeasure.UNAVAILABLE_SECONDS,
                             "Time without a leader that reaches a quorum, summed over the groups.")
                     .lowerIsBetter()
-                    .absentWhen(NO_GROUPS));
+                    .absentWhen(NO_GROUPS)
+                    .revised(1));
 
     private MachineMetrics() {}
 

@@ -194,14 +194,13 @@ public final class MetricValues {
      */
     private static void putFaults(RunResult result, Map<String, Number> values) {
         List<FaultImpact> impacts = result.faultImpacts();
-        double outage = result.measures().getOrDefault("outageMaxSeconds", 0).doubleValue();
+        Number outage = result.measures().getOrDefault("outageMaxSeconds", FaultImpact.longestOutageSeconds(impacts));
         double recovery = Double.NEGATIVE_INFINITY;
         boolean isLost = false;
         for (FaultImpact impact : impacts) {
             Double recovered = impact.recoverySeconds();
-            outage = Math.max(outage, impact.outageSeconds());
             recovery = recovered == null ? recovery : Math.max(recovery, recovered);
-            isLost |= impact.throughputLost();
+            isLost |= impact.throughputLost() || impact.outageOpen();
         }
         if (!impacts.isEmpty()) {
             values.put("outageMaxSeconds", outage);

@@ -139,7 +139,7 @@ class MachineMetricsTest {
                 .replace("count: 3", "count: 4"));
 
         assertThat(value(result, "loadImbalance")).isEqualTo(4);
-        assertThat(value(result, "machineLoadMax")).isEqualTo(result.operationsPerSecond());
+        assertThat(value(result, "wholeRun.machineLoadMax")).isEqualTo(result.operationsPerSecond());
         assertThat(result.machines().stream().mapToInt(MachineUse::leaders).sum())
                 .isEqualTo(4);
         assertThat(value(result, "leaderImbalance")).isEqualTo(value(result, "machineLeadersMax"));
@@ -160,7 +160,7 @@ class MachineMetricsTest {
                     .isCloseTo(machine.cpu(), within(1e-4));
             max = Math.max(max, machine.cpu());
         }
-        assertThat(value(result, "cpuMaxShare")).isEqualTo(max);
+        assertThat(value(result, "wholeRun.cpuMaxShare")).isEqualTo(max);
     }
 
     @Test
@@ -209,7 +209,7 @@ class MachineMetricsTest {
         RunResult result = run(ONE_HOT_GROUP);
         Map<String, Number> values = MetricValues.of(result);
 
-        assertThat(values.keySet().stream().filter(name -> name.matches(".*Imbalance|machine.*|unavailable.*")))
+        assertThat(values.keySet().stream().filter(name -> name.matches("[a-z]*Imbalance|machine.*|unavailable.*")))
                 .hasSize(7)
                 .allMatch(name -> MetricRegistry.common().find(name).isPresent());
         RunResult read = LockstepMapper.json().read(LockstepMapper.json().write(result), RunResult.class);

@@ -8,10 +8,12 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.Workload;
@@ -43,7 +45,7 @@ class AvailabilityTest {
         for (int at = 2_000; at <= 10_000; at += 100) {
             emit(at, new ClientEvent.Failed(invoke(at), "no quorum"));
         }
-        assertThat(report(60_000)).containsEntry("downtimeSeconds", 8.0);
+        assertThat(report(60_000)).containsEntry("downtimeSeconds", above(8.0));
         serve(30_000, 31_000);
         assertThat(report(60_000)).containsEntry("downtimeSeconds", 8.0).containsEntry("outages", 1L);
         assertThat(availability.outages(60_000 * MILLI).get(0).resumedNanos()).isEqualTo(30_002 * MILLI);
@@ -76,10 +78,10 @@ class AvailabilityTest {
         client = 2;
         invoke(2_500);
         emit(3_000, new NodeLifecycle.Crashed(DiskFate.KEEP));
-        assertThat(report(10_000)).containsEntry("downtimeSeconds", 8.0);
+        assertThat(report(10_000)).containsEntry("downtimeSeconds", above(8.0));
         client = 1;
         emit(4_000, new NodeLifecycle.Crashed(DiskFate.KEEP));
-        assertThat(report(10_000)).containsEntry("downtimeSeconds", 2.0);
+        assertThat(report(10_000)).containsEntry("downtimeSeconds", above(2.0));
     }
 
     @Test
@@ -103,7 +105,7 @@ class AvailabilityTest {
     void theWarmUpIsExcluded() {
         availability = measuredFrom(3_000);
         invoke(0);
-        assertThat(report(10_000)).containsEntry("downtimeSeconds", 7.0).containsEntry("availability", 0.0);
+        assertThat(report(10_000)).containsEntry("downtimeSeconds", above(7.0)).containsEntry("availability", 0.0);
     }
 
     @Test
@@ -148,7 +150,7 @@ class AvailabilityTest {
                 .containsEntry("deleteAvailability", 0.0)
                 .doesNotContainKey("putAvailability")
                 .containsEntry("worstClientAvailability", 0.5)
-                .containsEntry("longestUnservedSeconds", 8.0);
+                .containsEntry("longestUnservedSeconds", above(8.0));
     }
 
     @Test
@@ -185,7 +187,7 @@ class AvailabilityTest {
         serve(998, 5_000);
         assertThat(report(5_000))
                 .containsEntry("worstClientAvailability", 0.0)
-                .containsEntry("longestUnservedSeconds", 4.0);
+                .containsEntry("longestUnservedSeconds", above(4.0));
     }
 
     @Test
@@ -221,7 +223,7 @@ class AvailabilityTest {
         }
         assertThat(report(30_000))
                 .containsEntry("downtimeSeconds", 0.102)
-                .containsEntry("longestUnservedSeconds", 28.0);
+                .containsEntry("longestUnservedSeconds", above(28.0));
     }
 
     @Test
@@ -237,13 +239,52 @@ class AvailabilityTest {
         assertThat(report(22_000)).containsEntry("outages", 3L);
     }
 
+    @Test
+    void writesWaitWhileReadsSucceedButNotDuringTheirStartUpOrIdleTime() {
+        long first = write(0);
+        serve(0, 5_000);
+        succeed(5_000, first);
+        assertThat(report(5_000)).doesNotContainKey("longestWithoutWriteSeconds");
+        long second = write(20_000);
+        serve(20_000, 23_000);
+        assertThat(report(23_000)).containsEntry("longestWithoutWriteSeconds", above(3.0));
+        succeed(23_000, second);
+        assertThat(report(60_000))
+                .containsEntry("longestWithoutWriteSeconds", 3.0)
+                .containsEntry("downtimeSeconds", 0.0);
+    }
+
+    @Test
+    void aRequestInFlightIsOpenOnlyIfNoneHasSucceededSinceAFault() {
+        serve(0, 2_000);
+        invoke(2_000);
+        assertThat(report(2_002)).containsEntry("longestDowntimeSeconds", 0.0);
+        fault(2_001);
+        assertThat(report(2_002)).containsEntry("longestDowntimeSeconds", above(0));
+    }
+
+    private static Number above(double seconds) {
+        return LowerBound.when(true, seconds);
+    }
+
+    private long write(long at) {
+        emit(at, new ClientEvent.Invoked(nextId, new KeyValueOperation.Delete("k")));
+        return nextId++;
+    }
+
     private Availability measuredFrom(long millis) {
         return measure(1, millis, Workloads.openLoop(10));
     }
 
     private Availability measure(int groups, long fromMillis, Workload workload) {
         clients = new ClientMeasure(new Cluster(1, 2), groups, Duration.ofMillis(fromMillis), Duration.ZERO, null);
-        return new Availability(clients, node -> "", workload, Deadline.DEFAULT);
+        return new Availability(
+                clients,
+                node -> "",
+                workload,
+                Deadline.DEFAULT,
+                ObservedPeriod.WHOLE_RUN,
+                new OutageCauses(NetworkConfig.defaults()));
     }
 
     private void fault(long at) {
@@ -251,6 +292,10 @@ class AvailabilityTest {
                 Duration.ofMillis(at),
                 Duration.ofSeconds(1),
                 List.of(List.of(NodeTarget.node(0)), List.of(NodeTarget.node(1))));
+        clients.bounds()
+                .startup()
+                .setFirstFault(Math.min(at * MILLI, clients.bounds().startup().firstFaultNanos()));
+        availability.causes().faultChanged(at * MILLI);
         availability.observe(at * MILLI, -1, new FaultEvent.Began(0, partition));
     }
 

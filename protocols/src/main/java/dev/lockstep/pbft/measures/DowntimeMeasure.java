@@ -7,6 +7,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -127,10 +128,11 @@ public final class DowntimeMeasure implements Measure {
 
     @Override
     public void report(long endNanos, Report report) {
+        boolean isOpen = downSinceNanos != NONE && idleSinceNanos == NONE;
         if (downSinceNanos != NONE) {
             end(idleSinceNanos == NONE ? endNanos : idleSinceNanos);
         }
-        report.put("leaderlessSeconds", nanos / NANOS_PER_SECOND);
-        report.put("longestLeaderlessSeconds", longestNanos / NANOS_PER_SECOND);
+        report.put("leaderlessSeconds", LowerBound.when(isOpen, nanos / NANOS_PER_SECOND));
+        report.put("longestLeaderlessSeconds", LowerBound.when(isOpen, longestNanos / NANOS_PER_SECOND));
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.protocol.DurationSpread;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.ReturnTimes;
 import java.util.List;
@@ -113,13 +114,14 @@ public final class ViewChangeMeasure implements Measure {
 
     @Override
     public void report(long endNanos, Report report) {
+        boolean isOpen = inProgressSince != NOT_IN_PROGRESS;
         report.put("viewChangesStarted", started);
         report.put(VIEWS_ENTERED, entered);
-        report.put("viewChangesUnfinished", inProgressSince == NOT_IN_PROGRESS ? 0L : 1L);
+        report.put("viewChangesUnfinished", isOpen ? 1L : 0L);
         report.put("highestView", enteredView);
         report.put("newViewsRefused", rejected);
         report.putRatio("viewChangeSecondsMean", nanos / NANOS_PER_SECOND, measured);
-        report.putIf(measured > 0, "viewChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
+        report.putIf(measured > 0, "viewChangeSecondsMax", LowerBound.when(isOpen, longestNanos / NANOS_PER_SECOND));
         spread.report("viewChangeSeconds", report);
         report.put("stableSequence", stableSequence);
         report.put("stateTransfers", transfers);

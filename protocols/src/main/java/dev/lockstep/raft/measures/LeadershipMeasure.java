@@ -6,6 +6,7 @@ import static dev.lockstep.raft.RaftMessage.NOBODY;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.DurationSpread;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RoleChange;
@@ -142,7 +143,9 @@ public final class LeadershipMeasure implements Measure {
     public void report(long endNanos, Report report) {
         if (firstCommitNanos >= 0 && committer == NOBODY) {
             addGap(endNanos - gapStartNanos);
+            gaps.markOpen(endNanos - gapStartNanos);
         }
+        boolean isOpen = committer == NOBODY || electionTimes.isInProgress();
         report.put("elections", elections);
         report.put("preVotesStarted", preVotesStarted);
         report.put("electionsStarted", electionsStarted);
@@ -154,8 +157,9 @@ public final class LeadershipMeasure implements Measure {
         boolean hadLeader = firstCommitNanos >= 0;
         report.put("electionsUnfinished", committer == NOBODY && electionTimes.isInProgress() ? 1L : 0L);
         report.putIf(hadLeader, "firstCommitSeconds", firstCommitNanos / NANOS_PER_SECOND);
-        report.putIf(hadLeader, "leaderlessSeconds", leaderlessNanos / NANOS_PER_SECOND);
-        report.putIf(hadLeader, "longestLeaderlessSeconds", longestGapNanos / NANOS_PER_SECOND);
+        report.putIf(hadLeader, "leaderlessSeconds", LowerBound.when(isOpen, leaderlessNanos / NANOS_PER_SECOND));
+        report.putIf(
+                hadLeader, "longestLeaderlessSeconds", LowerBound.when(isOpen, longestGapNanos / NANOS_PER_SECOND));
         gaps.report("leaderlessSeconds", report);
         electionTimes.report(report);
         detection.report(report);

@@ -9,6 +9,7 @@ import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.LowerBound;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -101,6 +102,6 @@ class DowntimeMeasureTest {
     void whatDoesNotEndCountsToTheEndOfTheRun() {
         at(1, 1, committed(0, 1));
         at(2, 0, new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED));
-        assertThat(report(20)).containsEntry("leaderlessSeconds", 18.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", LowerBound.when(true, 18.0));
     }
 }

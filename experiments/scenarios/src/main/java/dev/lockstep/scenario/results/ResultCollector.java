@@ -340,12 +340,8 @@ public final class ResultCollector {
                 new FaultImpactAnalysis(measurements.availability(), successes, startNanos, stopNanos, endNanos);
         result.faultImpacts = analysis.of(faultOutcomes.effective(), scenario.cluster());
         // otherwise the metric derives from the impacts
-        double longest = analysis.longestOutageSeconds(faultOutcomes.effective());
-        if (longest
-                > result.faultImpacts.stream()
-                        .mapToDouble(FaultImpact::outageSeconds)
-                        .max()
-                        .orElse(0)) {
+        Number longest = analysis.longestOutageSeconds(faultOutcomes.effective());
+        if (!result.faultImpacts.isEmpty() && !longest.equals(FaultImpact.longestOutageSeconds(result.faultImpacts))) {
             result.measures.put("outageMaxSeconds", longest);
         }
     }

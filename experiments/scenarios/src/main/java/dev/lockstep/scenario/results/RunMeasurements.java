@@ -9,9 +9,12 @@ import dev.lockstep.measure.AdministrationLog;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Deadline;
+import dev.lockstep.measure.FaultHarm;
 import dev.lockstep.measure.LeaseMeasure;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
+import dev.lockstep.measure.ObservedPeriod;
+import dev.lockstep.measure.OutageCauses;
 import dev.lockstep.measure.PeakRecovery;
 import dev.lockstep.measure.ReplicaLag;
 import dev.lockstep.measure.ReportedMetrics;
@@ -23,7 +26,9 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.CheckedRun;
 import dev.lockstep.workload.Peak;
@@ -34,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The observers that collect the metrics of one run: those of the protocol, and those that apply to every protocol. */
@@ -51,6 +57,7 @@ public final class RunMeasurements {
 
     private final @Nullable StairsMeasure stairs;
     private final Availability availability;
+    private final FaultHarm faultHarm;
     private final ReplicaLag replicaLag;
     private final ClusterMeasurements ofCluster;
     private final List<Measure> protocolMeasures;
@@ -84,11 +91,8 @@ public final class RunMeasurements {
                 : new SuccessTimeline(scenario.workload().isOpen() && scenario.controllers() == null);
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
-        this.availability = new Availability(
-                clientMeasure,
-                this::regionOf,
-                scenario.workload(),
-                Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT));
+        this.availability = newAvailability(scenario, clientMeasure, this::regionOf);
+        this.faultHarm = newFaultHarm(run, clientMeasure, availability);
         this.replicaLag = new ReplicaLag(
                 GroupIds.of(scenario.groups(), cluster),
                 scenario.duration(),
@@ -101,8 +105,34 @@ public final class RunMeasurements {
             measures.add(decisionLog);
         }
         if (scenario.workload() instanceof Renewals renewals) {
-            measures.add(new LeaseMeasure(renewals, cluster, loadEnd));
+            measures.add(new LeaseMeasure(renewals, cluster, loadEnd, availability));
         }
+    }
+
+    private static Availability newAvailability(Scenario scenario, ClientMeasure source, IntFunction<String> regionOf) {
+        MeasurementWindow window = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
+        return new Availability(
+                source,
+                regionOf,
+                scenario.workload(),
+                Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT),
+                ObservedPeriod.of(window.from(), window.until()),
+                new OutageCauses(scenario.network()));
+    }
+
+    private static FaultHarm newFaultHarm(CheckedRun run, ClientMeasure source, Availability availability) {
+        Scenario scenario = run.scenario();
+        Deployment<?> deployment = scenario.deployment();
+        boolean isDisturbed = run.isStepped()
+                || !run.plan().faults().faults().isEmpty()
+                || !run.plan().administration().isEmpty();
+        return new FaultHarm(
+                GroupIds.of(scenario.groups(), run.cluster()),
+                isDisturbed && scenario.clients() > 0 ? deployment.roles() : Roles.NONE,
+                deployment::newQuorum,
+                scenario.workload().start(),
+                source.bounds(),
+                availability.causes());
     }
 
     /**
@@ -116,6 +146,7 @@ public final class RunMeasurements {
             underTest.accept(milestones);
         }
         underTest.accept(clientMeasure);
+        underTest.accept(faultHarm);
         own.accept(administrationLog);
         if (successes != null) {
             own.accept(successes);
@@ -133,6 +164,7 @@ public final class RunMeasurements {
     public List<Observer> ofProtocol() {
         List<Observer> observers = new ArrayList<>(protocolMeasures);
         ofCluster.observer().ifPresent(observers::add);
+        observers.add(faultHarm);
         if (milestones != null) {
             observers.add(milestones);
             observers.add(clientMeasure);

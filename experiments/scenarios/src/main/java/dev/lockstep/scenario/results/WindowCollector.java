@@ -95,7 +95,7 @@ public final class WindowCollector {
                 outcome.isWholeRun() || bounds.includesStartup(),
                 (run.scenario().window() != null
                                 ? outcome.fromNanos()
-                                : Math.min(outcome.untilNanos(), bounds.firstDisturbanceNanos()))
+                                : Math.min(outcome.untilNanos(), bounds.warmUpLimitNanos()))
                         / NANOS_PER_SECOND,
                 outcome.requests(),
                 totals == null ? new TreeMap<>() : totals.costs(),

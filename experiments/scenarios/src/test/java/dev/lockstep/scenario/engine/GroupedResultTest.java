@@ -54,7 +54,7 @@ class GroupedResultTest {
 
     /** The hashes were recorded with one table of pending operations for all groups. They change with the fingerprint. */
     @ParameterizedTest
-    @CsvSource({"raft, 316924568", "pbft, -246567476"})
+    @CsvSource({"raft, 1184863062", "pbft, 1074658662"})
     void theMetricsHaveTheirRecordedValues(String protocol, int hash) {
         JsonNode result =
                 sameOnAnyThreads(FAULTY + "duration: 5s\nprotocol: " + protocol, run -> ProgressListener.NONE);

@@ -1,0 +1,33 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.measure.Availability.Outage;
+import dev.lockstep.node.Internal;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a run that availability describes: all of it, unless the scenario sets a window.
+ *
+ * @param isFixed whether the scenario sets the start, so that a start-up after it counts
+ */
+@Internal
+public record ObservedPeriod(long fromNanos, long untilNanos, boolean isFixed) {
+
+    public static final ObservedPeriod WHOLE_RUN = of(null, null);
+
+    /** Returns the period of a window, either end of which may be unset. */
+    public static ObservedPeriod of(@Nullable Duration from, @Nullable Duration until) {
+        return new ObservedPeriod(
+                from == null ? 0 : from.toNanos(), until == null ? Availability.NEVER : until.toNanos(), from != null);
+    }
+
+    /** Returns the length of the part of an interval in this period; negative if there is none. */
+    public long overlapNanos(long startNanos, long endNanos) {
+        return Math.min(endNanos, untilNanos) - Math.max(startNanos, fromNanos);
+    }
+
+    /** Returns whether an outage is in progress when this period ends. */
+    public boolean endsDuring(Outage outage) {
+        return outage.fromNanos() < untilNanos && untilNanos < outage.untilNanos();
+    }
+}
