@@ -63,6 +63,12 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         return Duration.ofSeconds(1);
     }
 
+    /** Exposes {@link #clientTimeout} to reports. */
+    @Internal
+    public final Duration effectiveClientTimeout(O options) {
+        return clientTimeout(options);
+    }
+
     /**
      * Returns the maximum number of operations that a client has in flight; further operations are queued. A limit
      * prevents the backlog of an outage from becoming a retry storm, which is slow to simulate. Default: unlimited.

@@ -150,7 +150,7 @@ public final class ExperimentResult {
 
     private void printHeading(PrintStream out) {
         output.printHeading(out);
-        SweepLines.notes(sweep.plan().cells().stream().map(Cell::scenario).toList())
+        SweepLines.differences(sweep.plan().cells().stream().map(Cell::scenario).toList())
                 .forEach(out::println);
     }
 

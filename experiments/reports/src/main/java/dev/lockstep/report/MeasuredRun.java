@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /** The values that a report shows for a run: those of its measurement window, or of the whole run if the result has none. */
 record MeasuredRun(RunResult result) {
+    static final String EMPTY_WINDOW = "empty, so latency, throughput and costs cover the whole run";
+
     WindowRequests requests() {
         WindowResult window = result.window();
         return window != null
@@ -68,11 +70,22 @@ record MeasuredRun(RunResult result) {
                         + " % unanswered or failed";
     }
 
+    /** Names the regions of the leaders in the window, if the replicas span regions. */
+    Optional<String> leaderText() {
+        return Optional.ofNullable(result.leaderRegions())
+                .map(regions -> regions.size() == 1
+                        ? "in " + regions.firstKey()
+                        : regions.entrySet().stream()
+                                .map(region -> region.getKey() + " for "
+                                        + NumberFormats.significant(100 * region.getValue(), 2) + " %")
+                                .collect(Collectors.joining(", ", "in ", " of the time")));
+    }
+
     /** Describes the window, if the result has one. */
     Optional<String> windowText() {
         return Optional.ofNullable(result.window())
                 .map(window -> window.wholeRun()
-                        ? "empty, so latency, throughput and costs cover the whole run"
+                        ? EMPTY_WINDOW
                         : String.format(
                                 Locale.ROOT,
                                 "%,.2f s to %,.2f s, for latency, throughput and costs",

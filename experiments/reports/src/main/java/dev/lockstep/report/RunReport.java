@@ -106,11 +106,7 @@ public final class RunReport {
         }
         addMetrics(report.section("Metrics"), result, new MetricLabels(metrics));
         report.section("Messages").charts(charts::messages).table(traffic(result));
-        report.section(Report.CHECKS)
-                .gap()
-                .notes(RunSummary.overloadNotes(result))
-                .notes(FaultNotes.ofLogEvents(result.measures()))
-                .notes(FaultNotes.of(result.faults()));
+        report.section(Report.CHECKS).gap().notes(NoteText.lines(result)).notes(FaultNotes.of(result.faults()));
         report.checks(CheckSummary.of(result.checks()));
         report.cost(RunSentences.cost(result));
         report.findings(result.violations().stream().map(Violation::text).toList());

@@ -88,6 +88,7 @@ final class RunSentences {
     static Facts service(RunResult result) {
         List<Fact> facts = new ArrayList<>();
         new MeasuredRun(result).windowText().ifPresent(text -> facts.add(new Fact("window", text)));
+        new MeasuredRun(result).leaderText().ifPresent(text -> facts.add(new Fact("leader", text)));
         availability(result).ifPresent(text -> facts.add(new Fact("availability", text)));
         unserved(result).ifPresent(text -> facts.add(new Fact("unserved", text)));
         leases(result).ifPresent(text -> facts.add(new Fact("leases", text)));

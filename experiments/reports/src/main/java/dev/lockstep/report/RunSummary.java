@@ -2,11 +2,9 @@ package dev.lockstep.report;
 
 import com.google.common.base.Strings;
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.host.DropReason;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
@@ -98,8 +96,7 @@ final class RunSummary {
         Part violations =
                 addFindings(result.violations().stream().map(Violation::text).toList());
         List<Part> checks = addChecks(CheckSummary.of(result.checks()));
-        overloadNotes(result).forEach(note -> add(note, 2));
-        FaultNotes.ofLogEvents(result.measures()).forEach(note -> add(note, 2));
+        NoteText.lines(result).forEach(note -> add(note, 2));
         Part notes = add(room -> isAlone() ? ineffectiveFaults(result, room) : FaultNotes.of(result.faults()));
         Part firstGap = gap();
         addOperations(result);
@@ -259,31 +256,6 @@ final class RunSummary {
         return isClean ? "" : ReportNumbers.coverage(runs.with(status), allRuns);
     }
 
-    /** Returns notes on the causes of an overload that utilization does not show. */
-    static List<String> overloadNotes(RunResult result) {
-        List<String> notes = new ArrayList<>();
-        CrossedLimit.in(result.measures()::get).forEach(limit -> notes.add(limit.note("")));
-        Number factor = result.measures().get("retryAmplification");
-        if (factor != null) {
-            notes.add("note: retries sustain the overload: clients send "
-                    + NumberFormats.significant(factor.doubleValue(), 2)
-                    + " times as many messages per operation as when this load was served");
-        }
-        Number excess = result.measures().get("tcpRateExcess");
-        if (excess != null) {
-            notes.add(FaultNotes.aboveTcpRate(excess.doubleValue(), ""));
-        }
-        long dropped = result.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
-        if (dropped > 0) {
-            notes.add("note: a full NIC queue dropped " + ReportNumbers.counted(dropped, "message")
-                    + ", which only the protocol can resend; to buffer bursts, raise network.bandwidth.queue"
-                    + (result.measures().containsKey("regionLinkMaxShare")
-                            ? " or the queue of the link between regions"
-                            : ""));
-        }
-        return notes;
-    }
-
     private static List<String> ineffectiveFaults(RunResult result, int room) {
         List<String> lines = FaultNotes.of(result.faults()).stream()
                 .flatMap(note -> fit(note, 3).stream())
@@ -312,6 +284,7 @@ final class RunSummary {
         }
         MeasuredRun measured = new MeasuredRun(result);
         measured.windowText().ifPresent(text -> add(labelled("window", text)));
+        measured.leaderText().ifPresent(text -> add(labelled("leader", text)));
         add(labelled("latency", measured.latencyText()), 2);
         add(labelled(
                 "throughput",
@@ -370,7 +343,7 @@ final class RunSummary {
                         room);
     }
 
-    private static String labelled(String label, String text) {
+    static String labelled(String label, String text) {
         return Strings.padEnd(label, LABEL_WIDTH, ' ') + text;
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
@@ -10,6 +12,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.scorecard.Contender;
 import dev.lockstep.scorecard.Criterion;
@@ -40,12 +43,18 @@ public final class ScorecardReport {
 
     private static final int LINE_WIDTH = 100;
 
+    /** A scorecard causes overloads and outages in order to score them, and varies the leader's region itself. */
+    private static final ImmutableSet<RunNote.Kind> INTENDED =
+            Sets.immutableEnumSet(RunNote.Kind.UNSERVED, RunNote.Kind.OPEN_OUTAGE, RunNote.Kind.FIXED_LEADER);
+
     private final ScorecardResult result;
     private final ScorecardPlan plan;
+    private final NoteReport runNotes;
 
     public ScorecardReport(ScorecardResult result) {
         this.result = result;
         this.plan = result.plan();
+        this.runNotes = new NoteReport(result.runNotes(), note -> !INTENDED.contains(note.kind()));
     }
 
     /** Returns the first line, which is known before any run. */
@@ -62,6 +71,7 @@ public final class ScorecardReport {
             lead.checks(result.checks());
         }
         conclusions().forEach(sentence -> lead.results(wrap(sentence)));
+        runNotes.lines().forEach(line -> lead.results(RunSummary.fit(line, Integer.MAX_VALUE)));
         return lead.results(result.notes().stream().map(note -> "note: " + note).toList())
                 .results(unchecked());
     }
@@ -89,7 +99,12 @@ public final class ScorecardReport {
         json.put("seeds", plan.seeds().text());
         json.put("protocols", result.columns().stream().map(this::toJson).toList());
         json.put("conclusions", conclusions());
-        json.put("notes", result.notes());
+        Stream<String> ofScenarios =
+                plan.contenders().stream().flatMap(contender -> contender.scenario().notes().stream());
+        json.put(
+                "notes",
+                Stream.concat(result.notes().stream(), ofScenarios).distinct().toList());
+        json.putAll(runNotes.fields());
         json.put("checks", result.checks());
         json.put("unchecked", unchecked());
         json.put("failures", result.failures().stream().map(Failure::text).toList());
@@ -150,7 +165,7 @@ public final class ScorecardReport {
             report.scenario(
                     "The scenario that the runs of " + contender.name() + " derive from:", contender.scenario());
         }
-        return report.page("Scorecard: " + names(plan, ", "), conditions(plan), command);
+        return runNotes.on(report.page("Scorecard: " + names(plan, ", "), conditions(plan), command));
     }
 
     private static void addCharts(Section section, ScorecardCharts charts, Report report) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to a {@link SweepOutput} what every sweep has, on the command line and in Java: a capsule for each failed run, notes on
- * faults that had no effect, and the table of checks on the page.
+ * Adds to a {@link SweepOutput} what every sweep has, on the command line and in Java: a capsule for each failed run, the notes
+ * of its runs, and the table of checks on the page.
  */
 @Internal
 public final class SweepCollector {
@@ -25,6 +25,7 @@ public final class SweepCollector {
     private final SweepOutput output;
     private final Path capsules;
     private final NoteCounts noteCounts = new NoteCounts();
+    private final NoteReport notes = new NoteReport(noteCounts);
     private @Nullable Path firstCapsule;
 
     /**
@@ -40,7 +41,8 @@ public final class SweepCollector {
     /** Adds a run; runs arrive in grid order. */
     public void completed(SweepRun run) {
         output.completed(run);
-        noteCounts.add(plan.axes().isEmpty() ? "" : run.cell().text(), run.result());
+        noteCounts.add(
+                plan.axes().isEmpty() ? "" : run.cell().text(), run.cell().scenario(), run.result());
         Capsule capsule = run.capsule();
         if (capsule != null) {
             Path file = capsule.write(capsules, "cell-" + run.cell().index());
@@ -65,24 +67,24 @@ public final class SweepCollector {
                 .thresholds(thresholds)
                 .findings(replay)
                 .with(output.summary(result, wallSeconds))
-                .results(FaultNotes.of(noteCounts))
+                .results(notes.lines())
                 .results(List.of("fingerprint  " + result.fingerprint()));
     }
 
     /** Prints the result. */
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
-        FaultNotes.of(noteCounts).forEach(out::println);
+        notes.lines().forEach(out::println);
         output.print(out, result, wallSeconds);
     }
 
     /** Returns the result as a JSON-serializable value. */
     public Object toJson(SweepResult result, double wallSeconds) {
-        return FaultNotes.inJson(output.toJson(result, wallSeconds), noteCounts);
+        return notes.inJson(output.toJson(result, wallSeconds));
     }
 
     /** Returns the result as a page; {@code command} reproduces it. */
     public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
         Page page = output.page(result, thresholds, wallSeconds, command);
-        return SweepLines.withChecks(FaultNotes.on(page, noteCounts), result);
+        return SweepLines.withChecks(notes.on(page), result);
     }
 }

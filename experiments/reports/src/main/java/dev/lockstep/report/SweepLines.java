@@ -35,6 +35,13 @@ public final class SweepLines {
 
     private SweepLines() {}
 
+    /** Returns the notes on unintended differences between scenarios. */
+    @Internal
+    public static List<String> differences(List<Scenario> scenarios) {
+        return DefaultWorkload.differenceAmong(scenarios).map(note -> "note: " + note).stream()
+                .toList();
+    }
+
     /** Returns the distinct {@link Scenario#notes} of these scenarios, one per line. */
     @Internal
     public static List<String> notes(List<Scenario> scenarios) {
@@ -42,8 +49,7 @@ public final class SweepLines {
                 .flatMap(scenario -> scenario.notes().stream())
                 .distinct()
                 .toList();
-        List<String> lines = new ArrayList<>();
-        DefaultWorkload.differenceAmong(scenarios).ifPresent(note -> lines.add("note: " + note));
+        List<String> lines = new ArrayList<>(differences(scenarios));
         notes.stream().limit(MAX_NOTES).forEach(note -> lines.add("note: " + note));
         if (notes.size() > MAX_NOTES) {
             lines.add("note: " + (notes.size() - MAX_NOTES) + " more notes omitted");

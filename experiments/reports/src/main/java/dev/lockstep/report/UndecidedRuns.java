@@ -5,7 +5,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepRun;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Aggregates the checks and ineffective faults of a search, and retains the first undecided runs. The result does not
+ * Aggregates the checks and notes of a search, and retains the first undecided runs. The result does not
  * depend on the order in which runs finish.
  */
 public final class UndecidedRuns implements SweepSink {
@@ -32,6 +31,7 @@ public final class UndecidedRuns implements SweepSink {
     private final SweepSink next;
     private final List<UndecidedRun> first = new ArrayList<>();
     private final NoteCounts noteCounts = new NoteCounts();
+    private final NoteReport notes = new NoteReport(noteCounts);
     private CheckSummary checks = CheckSummary.EMPTY;
 
     /** Creates a sink that also forwards each run to {@code next}. */
@@ -47,7 +47,7 @@ public final class UndecidedRuns implements SweepSink {
     @Override
     public synchronized void completed(SweepRun run) {
         next.completed(run);
-        noteCounts.add("", run.result());
+        noteCounts.add("", run.cell().scenario(), run.result());
         checks = checks.plus(run.result().checks());
         if (run.result().held() && !run.result().isDecided()) {
 
@@ -64,12 +64,12 @@ public final class UndecidedRuns implements SweepSink {
     @Internal
     public Summary summary(Summary command) {
         Summary own = checks.status() == CheckStatus.FAILED ? new Summary().checks(checks) : Summary.of(checks);
-        return own.findings(UndecidedText.first(lines())).with(command).results(FaultNotes.of(noteCounts));
+        return own.findings(UndecidedText.first(lines())).with(command).results(notes.lines());
     }
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
-        FaultNotes.of(noteCounts).forEach(out::println);
+        notes.lines().forEach(out::println);
         CheckText.lines(checks).forEach(out::println);
         lines().forEach(out::println);
         if (checks.status() != CheckStatus.FAILED) {
@@ -80,15 +80,12 @@ public final class UndecidedRuns implements SweepSink {
     /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, in the same format as a sweep. */
     public void putInto(Map<String, ? super Object> json) {
         SweepLines.putChecks(json, checks, first);
-        List<IneffectiveFaults.Count> counts = noteCounts.ineffectiveFaults();
-        if (!counts.isEmpty()) {
-            json.put(FaultNotes.JSON_FIELD, counts);
-        }
+        json.putAll(notes.fields());
     }
 
     /** Returns the page with the table of checks and the undecided runs added. */
     public Page on(Page page) {
-        return SweepLines.withChecks(FaultNotes.on(page, noteCounts), checks, lines());
+        return SweepLines.withChecks(notes.on(page), checks, lines());
     }
 
     private List<String> lines() {

@@ -39,11 +39,11 @@ class RunReportTest {
     void dropsAtAFullNicQueueAreNoted() {
         String yaml = "{protocol: pbft, network: {ordering: DATAGRAM, bandwidth: {queue: SIZE}}, duration: 1100ms}";
 
-        assertThat(RunSummary.overloadNotes(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "500B")), 1)))
+        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "500B")), 1)))
                 .singleElement()
                 .asString()
                 .contains("network.bandwidth.queue");
-        assertThat(RunSummary.overloadNotes(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "1MB")), 1)))
+        assertThat(NoteText.lines(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "1MB")), 1)))
                 .isEmpty();
     }
 

@@ -104,6 +104,11 @@ public final class WindowBounds {
                         && (startNanos >= startup.readyNanos() || includesStartup()));
     }
 
+    /** Returns the time from the first request to the end of the start-up, or 0 if it did not end. */
+    public long startupNanos() {
+        return startup.readyNanos() == NEVER ? 0 : startup.readyNanos() - startup.firstInvokedNanos();
+    }
+
     /** Returns whether the window opened before the start-up had ended. */
     public boolean includesStartup() {
         return openingNanos() < startup.readyNanos();

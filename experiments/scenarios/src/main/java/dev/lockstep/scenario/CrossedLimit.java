@@ -53,6 +53,6 @@ public enum CrossedLimit {
 
     /** Returns the note for a report, given a phrase such as {@code " in 3 runs"} or the empty string. */
     public String note(String runs) {
-        return "note: " + cause + runs + ": " + effect + ", but the model does not";
+        return cause + runs + ": " + effect + ", but the model does not";
     }
 }

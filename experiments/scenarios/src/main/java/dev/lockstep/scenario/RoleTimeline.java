@@ -88,6 +88,20 @@ public final class RoleTimeline implements Observer {
         return leaders;
     }
 
+    /** Returns the moments at which a node became the leader, for each group that had one. */
+    public Map<Integer, List<Taken>> elections() {
+        Map<Integer, List<Taken>> elections = new TreeMap<>();
+        for (Taken taken : changes) {
+            GroupRole role = GroupRole.of(taken.role());
+            if (role.role().equals(roles.leaderRole())) {
+                elections
+                        .computeIfAbsent(role.group(), unseen -> new ArrayList<>())
+                        .add(taken);
+            }
+        }
+        return elections;
+    }
+
     /** Returns how often a leader has followed another in its group; empty if the protocol has no leader. */
     public OptionalLong leaderChanges() {
         int role = names.indexOf(Objects.requireNonNullElse(roles.leaderRole(), ""));

@@ -89,6 +89,9 @@ import org.jspecify.annotations.Nullable;
  * @param window what was measured in the measurement window; null if no operation was invoked, and in results stored by
  *     versions without this field
  * @param lowerBounds the metrics whose true value is higher, because the run ended before the wait that they measure
+ * @param caveats internal: the notes that were recorded when the run ended
+ * @param leaderRegions each region's fraction of the leaders' time in the window; null unless the replicas span regions and
+ *     have a leader
  */
 public record RunResult(
         String scenario,
@@ -135,7 +138,9 @@ public record RunResult(
         @Nullable List<String> nodeNames,
         @Nullable Integer runtimeRevision,
         @Nullable WindowResult window,
-        @Default("[]") List<String> lowerBounds) {
+        @Default("[]") List<String> lowerBounds,
+        @Internal @Default("[]") List<RunNote> caveats,
+        @Nullable SortedMap<String, Double> leaderRegions) {
 
     /**
      * Copies the collections, and restores the order of maps that were read from a file. If {@code checks} is empty, it
@@ -144,6 +149,10 @@ public record RunResult(
     @Internal
     public RunResult {
         decisions = List.copyOf(decisions);
+        caveats = List.copyOf(caveats);
+        leaderRegions = leaderRegions == null || leaderRegions.isEmpty()
+                ? null
+                : ImmutableSortedMap.copyOfSorted(leaderRegions);
         checks = checks.isEmpty()
                 ? CheckResult.reconstruct(checked, violations, undecided, verdicts)
                 : List.copyOf(checks);
@@ -256,7 +265,9 @@ public record RunResult(
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                List.of(),
+                null);
     }
 
     /** Creates a result whose {@code checks} are reconstructed from its verdicts. */

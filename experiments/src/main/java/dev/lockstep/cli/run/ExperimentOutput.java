@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,8 @@ final class ExperimentOutput {
     private static final int SUMMARY_LINES = 35;
     private static final int MIN_SUMMARY_LINES = 20;
     private static final int SUMMARY_COLUMNS = 100;
-    private static final int SUMMARY_NOTES = 2;
+    private static final int HEADING_NOTES = 2;
+    private static final int RESULT_NOTES = 4;
     private static final int LINES_PER_NOTE = 3;
 
     /**
@@ -30,10 +32,15 @@ final class ExperimentOutput {
      *
      * @param summary lays out the summary within a number of lines
      * @param lead the summary that precedes the tables
-     * @param notes the notes that follow either summary
+     * @param conditions the lines on the window and the leaders, which follow either summary
+     * @param notes the notes that follow those
      */
     record Result(
-            IntFunction<Summary> summary, Supplier<Summary> lead, List<String> notes, Consumer<PrintStream> tables) {}
+            IntFunction<Summary> summary,
+            Supplier<Summary> lead,
+            List<String> conditions,
+            List<String> notes,
+            Consumer<PrintStream> tables) {}
 
     private final CommandSession session;
     private final OutputCapture capture;
@@ -75,9 +82,9 @@ final class ExperimentOutput {
     }
 
     void printNotes(Scenario scenario) {
-        session.runs(scenario);
+
         if (isSummary) {
-            abridged(scenario.notes().stream().map(note -> "note: " + note).toList())
+            abridged(scenario.notes().stream().map(note -> "note: " + note).toList(), HEADING_NOTES)
                     .forEach(this::printHeading);
         } else if (!session.isJson()) {
             session.notes(List.of(scenario));
@@ -144,7 +151,10 @@ final class ExperimentOutput {
             return;
         }
         additions
-                .results(isSummary ? abridged(result.notes) : result.notes)
+                .results(result.conditions.stream()
+                        .flatMap(line -> isSummary ? RunReport.fit(line, 2).stream() : Stream.of(line))
+                        .toList())
+                .results(isSummary ? abridged(result.notes, RESULT_NOTES) : result.notes)
                 .results(text.lines().toList());
         if (isSummary) {
             // thresholds, replay commands and the experiment's own output are never truncated
@@ -159,11 +169,11 @@ final class ExperimentOutput {
     }
 
     /** Returns the lines of the first notes, and one that counts the rest. */
-    private static List<String> abridged(List<String> notes) {
+    private static List<String> abridged(List<String> notes, int limit) {
         List<String> lines = new ArrayList<>();
-        notes.stream().limit(SUMMARY_NOTES).forEach(note -> lines.addAll(RunReport.fit(note, LINES_PER_NOTE)));
-        if (notes.size() > SUMMARY_NOTES) {
-            lines.add("note: " + (notes.size() - SUMMARY_NOTES) + " more, shown by --verbose");
+        notes.stream().limit(limit).forEach(note -> lines.addAll(RunReport.fit(note, LINES_PER_NOTE)));
+        if (notes.size() > limit) {
+            lines.add("note: " + (notes.size() - limit) + " more, shown by --verbose");
         }
         return lines;
     }

@@ -11,6 +11,8 @@ import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.ExperimentPage;
 import dev.lockstep.report.FaultNotes;
+import dev.lockstep.report.NoteReport;
+import dev.lockstep.report.NoteText;
 import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunPage;
 import dev.lockstep.report.RunReport;
@@ -39,7 +41,9 @@ import dev.lockstep.threshold.WindowWatch;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,6 +67,7 @@ final class TerminalSession implements ExperimentSession {
     private final AlertLines alerts;
     private final ExperimentOutput output;
     private final NoteCounts noteCounts = new NoteCounts();
+    private final NoteReport notes = new NoteReport(noteCounts);
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
@@ -138,7 +143,10 @@ final class TerminalSession implements ExperimentSession {
 
     void printHeading() {
         output.printHeading("seed " + seed() + "   scenario " + scenario.name());
-        output.printNotes(scenario);
+        session.runs(scenario);
+        if (seeds.count() == 1) {
+            output.printNotes(scenario);
+        }
         if (parameters != null) {
             output.printHeading("experiment " + LockstepMapper.json().write(parameters));
         }
@@ -233,14 +241,14 @@ final class TerminalSession implements ExperimentSession {
                     .ifPresent(reason -> session.err().println("note: the simulation ran on one thread: " + reason));
         }
         artifacts.saveMain(run, result);
-        count(result);
+        count(scenario, result);
         thresholds.add(result, windows, "with seed " + seed);
         return result;
     }
 
-    private void count(RunResult result) {
+    private void count(Scenario ofRun, RunResult result) {
         checks = checks.plus(result.checks());
-        noteCounts.add("", result);
+        noteCounts.add("", ofRun, result);
         output.afterRun();
     }
 
@@ -285,7 +293,7 @@ final class TerminalSession implements ExperimentSession {
                     FinishedTrial ended = pool.take();
                     session.requireNotAbandoned();
                     results.add(ended.result());
-                    count(ended.result());
+                    count(ended.run().scenario(), ended.result());
                     artifacts.saveTrial(ended.run(), ended.result());
                     thresholds.add(
                             ended.result(),
@@ -329,15 +337,25 @@ final class TerminalSession implements ExperimentSession {
         output.release();
         shown = result;
         if (json) {
-            printJson(new ExtendedObject(result, "notes", scenario.notes()));
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("notes", NoteText.of(scenario, result));
+            fields.putAll(FaultNotes.fields(noteCounts));
+            session.printJson(thresholds.inJson(new ExtendedObject(result, fields)));
         } else {
             RunDetails ofResult = detailsOf(result);
             output.hold(new ExperimentOutput.Result(
                     maxLines -> RunReport.summary(result, maxLines, session.isInteractive()),
                     () -> RunReport.lead(result),
                     List.of(),
+                    List.of(),
                     out -> RunReport.printTables(result, ofResult, out)));
         }
+    }
+
+    /** Returns the notes of all runs. With one seed, the heading has those of the scenario. */
+    private List<String> notesAfterHeading() {
+        List<String> printed = seeds.count() == 1 ? scenario.notes() : List.of();
+        return new NoteReport(noteCounts, note -> !printed.contains(note.subject())).notes();
     }
 
     private RunDetails detailsOf(RunResult result) {
@@ -364,7 +382,8 @@ final class TerminalSession implements ExperimentSession {
             output.hold(new ExperimentOutput.Result(
                     maxLines -> report.summary(listedSeeds(), maxLines, session.isInteractive()),
                     report::lead,
-                    FaultNotes.of(noteCounts),
+                    notes.conditions(),
+                    notesAfterHeading(),
                     out -> report.printTables(out, listedSeeds())));
         }
     }
@@ -372,7 +391,7 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public void printJson(Object value) {
         output.release();
-        session.printJson(thresholds.inJson(FaultNotes.inJson(value, noteCounts)));
+        session.printJson(thresholds.inJson(notes.inJson(value)));
     }
 
     /**
@@ -384,7 +403,7 @@ final class TerminalSession implements ExperimentSession {
         if (shown != null) {
             Page page = ExperimentPage.extend(
                     RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), output.blocks(), checks, 1);
-            return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
+            return checks.runs().total() > 1 ? notes.on(page) : page;
         }
         Page page = shownTrials == null
                 ? ExperimentPage.of(scenario, seed(), output.blocks(), checks, thresholds, command)
@@ -393,7 +412,7 @@ final class TerminalSession implements ExperimentSession {
                         output.blocks(),
                         checks,
                         shownTrials.trials());
-        return FaultNotes.on(page, noteCounts);
+        return notes.on(page);
     }
 
     /** Returns the most recent capsule, which records a property violation if there was one. */
@@ -442,7 +461,7 @@ final class TerminalSession implements ExperimentSession {
     private void printOwnTables(Summary outcome) {
         outcome.results(output.take());
         if (shownTrials == null) {
-            outcome.results(FaultNotes.of(noteCounts));
+            outcome.results(notesAfterHeading());
         }
         if (checks.runs().total() == 0) {
             outcome.print(session.out());

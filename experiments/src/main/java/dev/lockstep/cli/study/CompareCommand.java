@@ -17,17 +17,16 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.report.ComparisonOutput;
 import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
-import dev.lockstep.report.FaultNotes;
+import dev.lockstep.report.NoteReport;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.StoredFaults;
+import dev.lockstep.sweep.StoredNotes;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
@@ -206,7 +205,7 @@ public final class CompareCommand extends Subcommand {
                 comparison,
                 SweepMetrics.compared(measures, comparison.measures()),
                 share(smallest),
-                StoredFaults.read(stored));
+                new NoteReport(StoredNotes.read(stored)));
         output.print(session);
         session.writeReport(output::page);
         return comparison.held() ? ExitCode.HELD : ExitCode.FAILED;
@@ -224,10 +223,9 @@ public final class CompareCommand extends Subcommand {
      *
      * @param measures the metrics to compare
      * @param smallest the smallest relative difference that counts as a finding
-     * @param noteCounts the causes of notes, by directory
+     * @param notes the notes of the runs, by directory
      */
-    private record StoredOutput(
-            StoredComparison comparison, List<String> measures, double smallest, NoteCounts noteCounts) {
+    private record StoredOutput(StoredComparison comparison, List<String> measures, double smallest, NoteReport notes) {
 
         void print(CommandSession session) {
             ComparisonReport report = report();
@@ -237,13 +235,12 @@ public final class CompareCommand extends Subcommand {
                 object.put("pairs", comparison.pairs());
                 object.put("notes", comparison.notes());
                 object.put("undecided", comparison.undecided());
-                session.printJson(FaultNotes.inJson(object, noteCounts));
+                session.printJson(notes.inJson(object));
             } else {
                 out.println(
                         "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
                                 + " pairs of stored runs");
-                Summary summary =
-                        report.summary().results(FaultNotes.of(noteCounts)).results(comparison.notes());
+                Summary summary = report.summary().results(notes.lines()).results(comparison.notes());
                 if (!comparison.held()) {
                     summary.verdict(new Verdict(Tone.BAD, "A CHECK FAILED in the stored runs"));
                 } else if (comparison.undecided() > 0) {
@@ -260,7 +257,7 @@ public final class CompareCommand extends Subcommand {
          * @param command the command that reproduces it
          */
         Page page(String command) {
-            return FaultNotes.on(ComparisonPage.ofStored(report(), command, comparison.notes()), noteCounts);
+            return notes.on(ComparisonPage.ofStored(report(), command, comparison.notes()));
         }
 
         private ComparisonReport report() {

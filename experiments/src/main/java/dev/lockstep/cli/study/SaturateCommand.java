@@ -95,7 +95,7 @@ public final class SaturateCommand extends Subcommand {
         SaturationPlan plan = plan();
         int runsAtOnce = workers.count();
         session.status("saturate   scenario " + plan.scenario().name());
-        session.notes(List.of(plan.scenario()));
+        session.studies(List.of(plan.scenario()));
         Recorder recorder = session.startRecording(plan.scenario().name(), null);
         try {
             UndecidedRuns undecided = new UndecidedRuns(recorder);

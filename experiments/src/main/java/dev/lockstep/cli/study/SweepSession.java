@@ -95,7 +95,7 @@ final class SweepSession {
         if (!session.isJson()) {
             output.printHeading(session.out());
         }
-        session.notes(execution.plan().cells().stream().map(Cell::scenario).toList());
+        session.studies(execution.plan().cells().stream().map(Cell::scenario).toList());
         long startNanos = System.nanoTime();
         SweepResult result = execute(recorder);
         session.fingerprint(result.fingerprint());

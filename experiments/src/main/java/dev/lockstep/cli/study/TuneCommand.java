@@ -138,7 +138,7 @@ public final class TuneCommand extends Subcommand {
         int runsAtOnce = workers.count();
         session.status("tune   scenario " + plan.scenario().name() + "   seeds "
                 + plan.seeds().text());
-        session.notes(List.of(plan.scenario()));
+        session.studies(List.of(plan.scenario()));
         Setting known = known(plan, source);
         UndecidedRuns undecided =
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));

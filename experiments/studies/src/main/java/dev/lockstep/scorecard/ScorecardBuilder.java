@@ -169,7 +169,7 @@ public final class ScorecardBuilder {
                 .toList();
         notes.addAll(0, unusedParts(contenders));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
-        scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
+
         contenders.forEach(contender -> notes.addAll(contender.notes(sizes)));
         if (contenders.stream().map(Contender::capabilities).anyMatch(Capabilities::hasOpaqueMessages)) {
             notes.add(

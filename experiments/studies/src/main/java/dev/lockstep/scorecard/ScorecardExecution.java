@@ -5,6 +5,7 @@ import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Mix;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scorecard.ScorecardResult.Failure;
@@ -30,6 +31,7 @@ public final class ScorecardExecution {
     private final Map<Contender, ProtocolScores> columns = new LinkedHashMap<>();
     private final Map<String, Failure> failures = new LinkedHashMap<>();
     private final Set<String> notes;
+    private final NoteCounts runNotes = new NoteCounts();
     private CheckSummary checks = CheckSummary.EMPTY;
     private long fingerprint;
     private long events;
@@ -84,6 +86,7 @@ public final class ScorecardExecution {
                 checks,
                 List.copyOf(failures.values()),
                 List.copyOf(notes),
+                runNotes,
                 HexFormat.of().toHexDigits(fingerprint));
     }
 
@@ -119,6 +122,7 @@ public final class ScorecardExecution {
         for (SweepRun run : trial.runs) {
             RunResult result = run.result();
             sink.completed(run);
+            runNotes.add(trial.contender.name(), trial.contender.scenario(), result);
             events += result.events();
             fingerprint = Mix.mix(fingerprint, ContentHash.hash(result.fingerprint()));
             if (trial.isChecked || !result.held()) {

@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the check outcomes of all runs whose faults the protocol claims to tolerate
  * @param failures the first failure of each scenario in which a check failed
  * @param notes the notes of the plan, and the limitations of the measurements
+ * @param runNotes the notes of the runs, by protocol
  */
 public record ScorecardResult(
         ScorecardPlan plan,
@@ -22,6 +24,7 @@ public record ScorecardResult(
         CheckSummary checks,
         List<Failure> failures,
         List<String> notes,
+        NoteCounts runNotes,
         String fingerprint) {
 
     /** A failed check; {@code capsule} is null on real threads. */

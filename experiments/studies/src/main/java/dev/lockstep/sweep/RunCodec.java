@@ -60,6 +60,10 @@ final class RunCodec {
         provenance.put("seed", run.result().seed());
         provenance.put("scenarioHash", run.cell().scenarioHash());
         provenance.put("faults", run.faults());
+        List<String> notes = run.cell().scenario().notes();
+        if (!notes.isEmpty()) {
+            provenance.put("notes", notes);
+        }
         ObjectNode object = (ObjectNode) json.toTree(provenance);
         ObjectNode result = (ObjectNode) json.toTree(run.result());
         // These are nondeterministic, so they go to timing.csv.

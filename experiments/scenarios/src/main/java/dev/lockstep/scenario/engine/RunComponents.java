@@ -271,7 +271,7 @@ final class RunComponents implements CheckedRun {
 
     /** Returns the collector for a run that ended at this time. */
     ResultCollector resultCollector(Traffic traffic, long endNanos) {
-        return new ResultCollector(this, measurements, injector(), unappliedOverrides, traffic, endNanos);
+        return new ResultCollector(this, measurements, injector(), unappliedOverrides, roleTimeline, traffic, endNanos);
     }
 
     /** In earlier revisions, a stop kills a whole server. */

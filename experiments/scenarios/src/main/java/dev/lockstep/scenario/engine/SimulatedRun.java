@@ -188,7 +188,7 @@ public final class SimulatedRun {
     }
 
     public List<String> confounders() {
-        return collector().confounders(components().roleTimeline());
+        return collector().confounders();
     }
 
     public RoleTimeline roleTimeline() {

@@ -57,6 +57,7 @@ public final class ResultCollector {
     private final long seed;
     private final ModeledNetwork network;
     private final RunMeasurements measurements;
+    private final RoleTimeline roles;
     private final Traffic traffic;
     private final long endNanos;
     private final FaultOutcomes faultOutcomes;
@@ -72,12 +73,14 @@ public final class ResultCollector {
             RunMeasurements measurements,
             FaultInjector injector,
             UnappliedOverrides overrides,
+            RoleTimeline roles,
             Traffic traffic,
             long endNanos) {
         this.scenario = run.scenario();
         this.seed = run.seed();
         this.network = run.network();
         this.measurements = measurements;
+        this.roles = roles;
         this.traffic = traffic;
         this.endNanos = endNanos;
         this.endsSlowedDown = injector.isActive(FaultType.PAUSE) || injector.isActive(FaultType.SLOW);
@@ -171,6 +174,7 @@ public final class ResultCollector {
         network.busiestRegionLinkNanos()
                 .ifPresent(nanos -> result.measures.putIfAbsent(
                         "regionLinkMaxShare", Math.min(1, nanos / Math.max(1.0, (double) endNanos))));
+        new CaveatCollector(scenario, measurements, roles, endNanos).addTo(result);
         result.operationsByKind = clients.kinds();
         result.loadSteps = measurements.loadSteps();
         result.slowestOperations = clients.slowest().stream()
@@ -180,7 +184,7 @@ public final class ResultCollector {
     }
 
     /** Implements {@code Run.confounders}. */
-    public List<String> confounders(RoleTimeline roles) {
+    public List<String> confounders() {
         return Confounders.of(measurements.clientMeasure().tenths(fromNanos(), untilNanos()), roles, windows);
     }
 

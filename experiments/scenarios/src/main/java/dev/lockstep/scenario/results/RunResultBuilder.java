@@ -23,6 +23,7 @@ import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Violation;
@@ -107,6 +108,8 @@ public final class RunResultBuilder {
     WindowResult window;
 
     final List<String> lowerBounds = new ArrayList<>();
+    final List<RunNote> caveats = new ArrayList<>();
+    final SortedMap<String, Double> leaderRegions = new TreeMap<>();
 
     RunResultBuilder() {}
 
@@ -204,6 +207,8 @@ public final class RunResultBuilder {
                 nodeNames,
                 runtimeRevision,
                 window,
-                lowerBounds);
+                lowerBounds,
+                caveats,
+                leaderRegions);
     }
 }

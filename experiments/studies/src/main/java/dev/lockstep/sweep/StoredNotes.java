@@ -1,14 +1,17 @@
 package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.NoteCounts;
+import dev.lockstep.scenario.RunNotes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +19,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Reads stored sweeps to find the faults that had no effect, and the other causes of notes. */
+/** Reads the notes of the runs in stored sweeps. */
 @Internal
-public final class StoredFaults {
+public final class StoredNotes {
 
-    private StoredFaults() {}
+    private StoredNotes() {}
 
     /**
      * Reads the given sweep directories, counting each as one cell. A directory without {@code runs.jsonl} is ignored.
@@ -43,7 +46,7 @@ public final class StoredFaults {
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 try {
-                    add(LockstepMapper.json().readTree(line).path("result"), cell, noteCounts);
+                    add(LockstepMapper.json().readTree(line), cell, noteCounts);
                 } catch (InvalidInputException e) {
                     // an interrupted sweep may end in a partial line
                     if (lines.readLine() != null) {
@@ -56,13 +59,15 @@ public final class StoredFaults {
         }
     }
 
-    private static void add(JsonNode result, String cell, NoteCounts noteCounts) {
-        if (result.path("violations").isEmpty()) {
-            List<FaultWindow> windows = new ArrayList<>();
-            result.path("faults")
-                    .forEach(fault -> windows.add(LockstepMapper.json().bind(fault, FaultWindow.class)));
-            noteCounts.add(
-                    cell, windows, name -> result.path("measures").path(name).numberValue());
+    private static void add(JsonNode row, String cell, NoteCounts noteCounts) {
+        List<String> ofScenario = new ArrayList<>();
+        row.path("notes").forEach(note -> ofScenario.add(note.asText()));
+        if (row.path("result") instanceof ObjectNode result) {
+            boolean held = result.path("violations").isEmpty();
+            result.retain(RecordClass.of(RunNotes.class).components().stream()
+                    .map(RecordComponent::getName)
+                    .toList());
+            noteCounts.add(cell, ofScenario, held ? LockstepMapper.json().bind(result, RunNotes.class) : null);
         }
     }
 }

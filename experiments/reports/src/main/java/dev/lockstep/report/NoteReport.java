@@ -1,0 +1,173 @@
+package dev.lockstep.report;
+
+import com.google.common.collect.Maps;
+import dev.lockstep.data.ExtendedObject;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Section;
+import dev.lockstep.scenario.NoteCounts;
+import dev.lockstep.scenario.NoteCounts.Count;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNote.Kind;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports the measurement window, the leaders' regions and the notes of several runs: as text, on a page and in JSON. */
+@Internal
+public final class NoteReport {
+    private static final int MAX_NOTES_OF_A_KIND = 10;
+    private static final int MAX_LEADER_LINES = 4;
+
+    private final NoteCounts counts;
+    private final Predicate<Count> isShown;
+
+    /** Creates a view that also reflects the runs that are added later. */
+    public NoteReport(NoteCounts counts) {
+        this(counts, note -> true);
+    }
+
+    public NoteReport(NoteCounts counts, Predicate<Count> isShown) {
+        this.counts = counts;
+        this.isShown = isShown;
+    }
+
+    /** Returns the {@link #conditions} and the {@link #notes}. */
+    public List<String> lines() {
+        return Stream.concat(conditions().stream(), notes().stream()).toList();
+    }
+
+    /** Returns the lines on the window and the leaders. */
+    public List<String> conditions() {
+        return facts().stream()
+                .map(fact -> RunSummary.labelled(fact.label(), fact.text()))
+                .toList();
+    }
+
+    /** Returns a line for each note. */
+    public List<String> notes() {
+        List<String> lines = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            if (kind == Kind.SCENARIO) {
+                lines.addAll(FaultNotes.ofRuns(counts.ineffectiveFaults()));
+            }
+            List<Count> notes = shown().filter(note -> note.kind() == kind).toList();
+            notes.stream().limit(MAX_NOTES_OF_A_KIND).forEach(note -> lines.add(NoteText.PREFIX + text(note)));
+            if (notes.size() > MAX_NOTES_OF_A_KIND) {
+                lines.add(NoteText.PREFIX + ReportNumbers.counted(notes.size() - MAX_NOTES_OF_A_KIND, "more note")
+                        + " omitted");
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the page with the conditions and notes appended to its first section. */
+    public Page on(Page page) {
+        List<Section> sections = new ArrayList<>(page.sections());
+        List<Block> blocks = new ArrayList<>(sections.get(0).blocks());
+        List<Fact> facts = facts();
+        if (!facts.isEmpty()) {
+            blocks.add(new Facts(facts));
+        }
+        notes().forEach(note -> blocks.add(new Prose(note)));
+        sections.set(0, new Section(sections.get(0).heading(), blocks));
+        return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    /** Returns a JSON report with the {@link #fields} added, if it is an object. */
+    public Object inJson(Object report) {
+        return new ExtendedObject(report, fields());
+    }
+
+    /** Returns the JSON fields that have content. */
+    Map<String, Object> fields() {
+        Map<String, Object> json = new LinkedHashMap<>(FaultNotes.fields(counts));
+        window().ifPresent(text -> json.put("measurementWindow", text));
+        if (!counts.leaderRegions().isEmpty()) {
+            json.put("runsByLeaderRegion", counts.leaderRegions());
+        }
+        List<Map<String, Object>> notes = shown().map(this::toJson).toList();
+        if (!notes.isEmpty()) {
+            json.put("runNotes", notes);
+        }
+        return json;
+    }
+
+    private Map<String, Object> toJson(Count note) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("kind", note.kind());
+        json.put("text", text(note));
+        json.put("runs", note.cells().size());
+        json.put("ofRuns", counts.runs().size());
+        json.put("runsByCell", Maps.toMap(note.cells().elementSet(), note.cells()::count));
+        return json;
+    }
+
+    private Stream<Count> shown() {
+        return counts.notes().stream().filter(isShown);
+    }
+
+    private String text(Count note) {
+        String runs = note.cells().size() == counts.runs().size()
+                ? " in " + ReportNumbers.counted(note.cells().size(), "run")
+                : CellRuns.text(note.cells().elementSet().stream()
+                        .map(cell -> new CellRuns(
+                                cell, note.cells().count(cell), counts.runs().count(cell)))
+                        .toList());
+        double highest = note.values().getMax();
+        return NoteText.text(
+                new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs);
+    }
+
+    private List<Fact> facts() {
+        List<Fact> facts = new ArrayList<>();
+        window().ifPresent(text -> facts.add(new Fact("window", text)));
+        if (counts.leaderRegions().size() <= MAX_LEADER_LINES) {
+            counts.leaderRegions().forEach((cell, regions) -> facts.add(leaders(cell, regions)));
+        } else {
+            Map<String, Integer> all = new TreeMap<>();
+            counts.leaderRegions()
+                    .values()
+                    .forEach(regions -> regions.forEach((region, runs) -> all.merge(region, runs, Integer::sum)));
+            facts.add(leaders("", all));
+        }
+        return facts;
+    }
+
+    private static Fact leaders(String cell, Map<String, Integer> regions) {
+        return new Fact(
+                "leader",
+                regions.entrySet().stream()
+                        .map(region -> region.getKey() + " in " + ReportNumbers.counted(region.getValue(), "run"))
+                        .collect(Collectors.joining(", ", cell.isEmpty() ? "" : cell + ": ", "")));
+    }
+
+    private Optional<String> window() {
+        int empty = counts.emptyWindows();
+        if (counts.fromSeconds().getCount() == 0) {
+            return empty == 0 ? Optional.empty() : Optional.of(MeasuredRun.EMPTY_WINDOW);
+        }
+        return Optional.of(range(counts.fromSeconds()) + " to " + range(counts.untilSeconds())
+                + ", for latency, throughput and costs"
+                + (empty == 0 ? "" : "; empty in " + ReportNumbers.counted(empty, "run")));
+    }
+
+    private static String range(DoubleSummaryStatistics seconds) {
+        return Stream.of(seconds.getMin(), seconds.getMax())
+                .map(value -> String.format(Locale.ROOT, "%,.2f", value))
+                .distinct()
+                .collect(Collectors.joining("..", "", " s"));
+    }
+}

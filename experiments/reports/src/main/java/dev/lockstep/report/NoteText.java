@@ -1,0 +1,110 @@
+package dev.lockstep.report;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CrossedLimit;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNote.Kind;
+import dev.lockstep.scenario.RunNotes;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Words each {@link RunNote}, in the same way for one run and for several. */
+@Internal
+public final class NoteText {
+    static final String PREFIX = "note: ";
+
+    /** The report of one run says these in its lines on latency, outages, faults and the leader. */
+    private static final ImmutableSet<Kind> SAID_ELSEWHERE =
+            Sets.immutableEnumSet(Kind.UNSERVED, Kind.OPEN_OUTAGE, Kind.NODE_EXIT, Kind.FIXED_LEADER);
+
+    private NoteText() {}
+
+    /** Returns the notes of a run and its scenario, without a prefix. */
+    public static List<String> of(Scenario scenario, RunResult result) {
+        return Stream.concat(
+                        scenario.notes().stream(), texts(RunNotes.of(result).all()))
+                .toList();
+    }
+
+    /** Returns the lines for the report of one run. */
+    static List<String> lines(RunResult result) {
+        return lines(RunNotes.of(result).all());
+    }
+
+    static List<String> lines(List<RunNote> notes) {
+        return texts(notes).map(text -> PREFIX + text).toList();
+    }
+
+    private static Stream<String> texts(List<RunNote> notes) {
+        return notes.stream()
+                .filter(note -> !SAID_ELSEWHERE.contains(note.kind()))
+                .map(note -> text(note, false, ""));
+    }
+
+    /**
+     * Returns the text of a note.
+     *
+     * @param varies whether other runs had a lower value
+     * @param runs a phrase such as {@code " in 3 runs"}, or the empty string
+     */
+    static String text(RunNote note, boolean varies, String runs) {
+        String subject = note.subject();
+        String upTo = varies ? "up to " : "";
+        String value = NumberFormats.significant(note.value(), 2);
+        long count = Math.round(note.value());
+        return switch (note.kind()) {
+            case TOO_SHORT ->
+                "the load is too short for a measurement window" + runs
+                        + ", so the metrics include the start-up; it must last until at least " + count + "s";
+            case UNSERVED ->
+                upTo + NumberFormats.significant(100 * note.value(), 3) + " % of the requests were unanswered or failed"
+                        + runs + ", so " + censored(note.value());
+            case OPEN_OUTAGE -> "an outage lasted to the end" + runs + ", so the downtime is a lower bound";
+            case RETRY_AFTER_ELECTION ->
+                subject + ", not the election, sets the downtime" + runs + ": clients waited " + upTo + value
+                        + " s more after a new leader was elected";
+            case RETRY_BEFORE_ELECTION ->
+                subject + " sets much of the downtime" + runs
+                        + ": replicas suspect their leader only after a client has retried";
+            case STARTUP_IN_WINDOW ->
+                "the window includes a start-up of " + upTo + value + " s" + runs
+                        + ", because a fault began before it ended; schedule the fault later, or set window.from";
+            case LONG_STARTUP ->
+                "the start-up took more than half of the load" + runs + " (" + upTo + value
+                        + " s), so the window is short; use a longer run";
+            case FAULT_OUTSIDE_WINDOW ->
+                upTo + ReportNumbers.counted(count, "fault") + " began outside the scenario's window" + runs
+                        + ", so latency and throughput may omit the impact";
+            case CROSSED_LIMIT -> CrossedLimit.valueOf(subject).note(runs);
+            case RETRY_STORM ->
+                "retries sustain the overload" + runs + ": clients send " + upTo + value
+                        + " times as many messages per operation as when this load was served";
+            case ABOVE_TCP_RATE ->
+                "congestion control would limit a lossy link" + runs + ", which carried up to " + value
+                        + " times what loss-based TCP sustains; set network.congestionControl=CUBIC";
+            case FULL_QUEUE ->
+                "a full NIC queue dropped " + upTo + ReportNumbers.counted(count, "message") + runs
+                        + ", which only the protocol can resend; to buffer bursts, raise " + subject;
+            case UNMATCHED_LOG_EVENT ->
+                "no line matched log.events." + subject + runs + ", so that event never occurred";
+            case NODE_EXIT -> "a node exited by itself" + runs;
+            case FIXED_LEADER ->
+                subject + runs
+                        + ", so latency depends on the order of the regions; an elected leader, such as Raft's, is random";
+            case SCENARIO -> subject + " (" + runs.strip() + ")";
+        };
+    }
+
+    /** Names the usual statistics that fall on an unserved request. */
+    private static String censored(double unserved) {
+        if (unserved > 0.5) {
+            return "p50 and p99 are lower bounds";
+        }
+        return unserved > 0.01 ? "p99 is a lower bound" : "the mean and maximum latency are lower bounds";
+    }
+}

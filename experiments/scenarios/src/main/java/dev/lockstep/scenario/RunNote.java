@@ -1,0 +1,42 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.node.Internal;
+
+/**
+ * A caveat of one run. A result of several runs reports the notes with the same kind and subject as one.
+ *
+ * @param subject what the note is about, in words that do not depend on the seed; may be empty
+ * @param value the size of the effect, or 0 if the kind has none
+ */
+@Internal
+public record RunNote(Kind kind, String subject, double value) {
+    /** The kinds of note, most important first. Stored results contain their names. */
+    public enum Kind {
+        /** The value is the time in seconds until which the load must last. */
+        TOO_SHORT,
+        /** The value is the fraction of unserved requests. */
+        UNSERVED,
+        OPEN_OUTAGE,
+        /** The subject is the option, and the value is the wait after the election in seconds. */
+        RETRY_AFTER_ELECTION,
+        /** The subject is the option. */
+        RETRY_BEFORE_ELECTION,
+        /** The value is the start-up in seconds. */
+        STARTUP_IN_WINDOW,
+        /** The value is the start-up in seconds. */
+        LONG_STARTUP,
+        /** The value is the number of faults. */
+        FAULT_OUTSIDE_WINDOW,
+        /** The subject names a {@link CrossedLimit}. */
+        CROSSED_LIMIT,
+        RETRY_STORM,
+        ABOVE_TCP_RATE,
+        /** The subject is the queue, and the value is the number of dropped messages. */
+        FULL_QUEUE,
+        UNMATCHED_LOG_EVENT,
+        NODE_EXIT,
+        FIXED_LEADER,
+        /** The subject is one of the {@link Scenario#notes}. */
+        SCENARIO
+    }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.data.Default;
+import dev.lockstep.host.DropReason;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.scenario.RunNote.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a {@link RunResult} that its notes derive from. They can be read from the stored results of any release,
+ * without the protocol.
+ */
+@Internal
+public record RunNotes(
+        String stopped,
+        @Default("[]") List<FaultWindow> faults,
+        @Default("{}") SortedMap<String, Number> measures,
+        @Default("{}") SortedMap<String, Long> drops,
+        @Nullable WindowResult window,
+        @Default("[]") List<String> lowerBounds,
+        @Default("[]") List<RunNote> caveats,
+        @Nullable SortedMap<String, Double> leaderRegions) {
+    public static RunNotes of(RunResult result) {
+        return new RunNotes(
+                result.stopped(),
+                result.faults(),
+                result.measures(),
+                result.drops(),
+                result.window(),
+                result.lowerBounds(),
+                result.caveats(),
+                result.leaderRegions());
+    }
+
+    /** Returns the notes, most important first, without those of the scenario and of faults that had no effect. */
+    public List<RunNote> all() {
+        List<RunNote> notes = new ArrayList<>(caveats);
+        if (window != null) {
+            addWindow(window, notes);
+        }
+        if (lowerBounds.contains(Availability.DOWNTIME) || lowerBounds.contains(Availability.LONGEST)) {
+            notes.add(new RunNote(Kind.OPEN_OUTAGE, "", 0));
+        }
+        addOverload(notes);
+        notes.addAll(ofLogEvents(measures));
+
+        notes.sort(Comparator.comparing(RunNote::kind));
+        return notes;
+    }
+
+    /** Returns a note for each log pattern that produced no event in a run with these metrics. */
+    public static List<RunNote> ofLogEvents(Map<String, Number> metrics) {
+        return metrics.entrySet().stream()
+                .filter(metric -> metric.getKey().startsWith(ExternalSystem.LOG_EVENTS)
+                        && metric.getValue().doubleValue() == 0)
+                .map(metric -> new RunNote(
+                        Kind.UNMATCHED_LOG_EVENT, metric.getKey().substring(ExternalSystem.LOG_EVENTS.length()), 0))
+                .toList();
+    }
+
+    private void addWindow(WindowResult measured, List<RunNote> notes) {
+        Double neededSeconds = measured.neededSeconds();
+        if (neededSeconds != null && stopped.equals("TIME_LIMIT")) {
+            notes.add(new RunNote(Kind.TOO_SHORT, "", neededSeconds));
+        }
+        WindowRequests requests = measured.requests();
+        if (requests.unserved() > 0) {
+            notes.add(new RunNote(
+                    Kind.UNSERVED,
+                    "",
+                    requests.unserved()
+                            / (double)
+                                    (requests.unserved() + requests.operations().succeeded())));
+        }
+    }
+
+    /** Adds the causes of an overload that utilization does not show. */
+    private void addOverload(List<RunNote> notes) {
+        CrossedLimit.in(measures::get).forEach(limit -> notes.add(new RunNote(Kind.CROSSED_LIMIT, limit.name(), 0)));
+        addMetric(Kind.RETRY_STORM, "retryAmplification", notes);
+        addMetric(Kind.ABOVE_TCP_RATE, "tcpRateExcess", notes);
+        long dropped = drops.getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
+        if (dropped > 0) {
+            String other =
+                    measures.containsKey("regionLinkMaxShare") ? " or the queue of the link between regions" : "";
+            notes.add(new RunNote(Kind.FULL_QUEUE, "network.bandwidth.queue" + other, (double) dropped));
+        }
+    }
+
+    private void addMetric(Kind kind, String metric, List<RunNote> notes) {
+        Number value = measures.get(metric);
+        if (value != null) {
+            notes.add(new RunNote(kind, "", value.doubleValue()));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.scenario.results;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import com.google.common.collect.Lists;
+import dev.lockstep.fault.GroupRole;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.Availability.Outage;
+import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.network.Topology;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.MeasurementWindow;
+import dev.lockstep.scenario.RoleTimeline;
+import dev.lockstep.scenario.RoleTimeline.Taken;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNote.Kind;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.workload.Script;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Records what decided the metrics of a run and is not evident from them: its window, its leaders and its clients' timeout. */
+final class CaveatCollector {
+    private final Scenario scenario;
+    private final RunMeasurements measurements;
+    private final Map<Integer, List<Taken>> elections;
+    private final long endNanos;
+
+    CaveatCollector(Scenario scenario, RunMeasurements measurements, RoleTimeline roles, long endNanos) {
+        this.scenario = scenario;
+        this.measurements = measurements;
+        this.elections = roles.elections();
+        this.endNanos = endNanos;
+    }
+
+    /** Adds the caveats and the leaders' regions to a result that has its window, faults and metrics. */
+    void addTo(RunResultBuilder result) {
+        if (result.faults.stream().anyMatch(NodeExits::isExit)) {
+            result.caveats.add(new RunNote(Kind.NODE_EXIT, "", 0));
+        }
+        WindowResult window = result.window;
+        if (window == null) {
+            return;
+        }
+        if (!window.wholeRun()) {
+            startup(window, result.measures).ifPresent(result.caveats::add);
+            faultsOutside(result.faults).ifPresent(result.caveats::add);
+        }
+        retryTimeout().ifPresent(result.caveats::add);
+        if (!elections.isEmpty() && scenario.network().topology() instanceof Topology.Regions regions) {
+            Cluster cluster = scenario.cluster();
+            List<String> regionOf = IntStream.range(0, cluster.replicas() + cluster.clients())
+                    .mapToObj(node -> regions.regionOf(node, cluster))
+                    .toList();
+            if (regionOf.stream().limit(cluster.replicas()).distinct().count() > 1) {
+                result.leaderRegions.putAll(leaderRegions(window, regionOf));
+                fixedLeader(regionOf).ifPresent(result.caveats::add);
+            }
+        }
+    }
+
+    private Optional<RunNote> startup(WindowResult window, Map<String, Number> metrics) {
+        MeasurementWindow set = scenario.window();
+        WindowBounds bounds = measurements.clientMeasure().bounds();
+        double seconds = bounds.startupNanos() / NANOS_PER_SECOND;
+        boolean isFixed = (set != null && set.from() != null) || scenario.workload() instanceof Script;
+        if (isFixed
+                || seconds <= metrics.getOrDefault(Availability.THRESHOLD, 0).doubleValue()) {
+            return Optional.empty();
+        } else if (window.includesStartup()) {
+            return Optional.of(new RunNote(Kind.STARTUP_IN_WINDOW, "", seconds));
+        }
+        return bounds.startupNanos() > bounds.load().nanosBetween(0, Long.MAX_VALUE) / 2
+                ? Optional.of(new RunNote(Kind.LONG_STARTUP, "", seconds))
+                : Optional.empty();
+    }
+
+    private Optional<RunNote> faultsOutside(List<FaultWindow> faults) {
+        MeasurementWindow set = scenario.window();
+        if (set == null) {
+            return Optional.empty();
+        }
+        double from = seconds(Objects.requireNonNullElse(set.from(), Duration.ZERO));
+        double until = seconds(Objects.requireNonNullElse(set.until(), scenario.duration()));
+        double loadStart = seconds(scenario.workload().start());
+        long outside = FaultWindow.effective(faults).stream()
+                .filter(fault -> fault.fromSeconds() < from || fault.fromSeconds() >= until)
+                // one that lasts from before the load into the window is a condition of the run
+                .filter(fault -> fault.fromSeconds() > loadStart || fault.untilSeconds() <= from)
+                .count();
+        return outside == 0
+                ? Optional.empty()
+                : Optional.of(new RunNote(Kind.FAULT_OUTSIDE_WINDOW, "", (double) outside));
+    }
+
+    /** Explains the longest outage, if it ended after a change of leader. */
+    private Optional<RunNote> retryTimeout() {
+        Availability availability = measurements.availability();
+        Outage longest = availability.outages(endNanos).stream()
+                .max(Comparator.comparingLong(Outage::nanos))
+                .orElse(null);
+        if (longest == null || longest.resumedNanos() == Availability.NEVER) {
+            return Optional.empty();
+        }
+        return elections.getOrDefault(longest.group(), List.of()).stream()
+                .filter(election -> election.count() > 1 && election.timeNanos() <= longest.untilNanos())
+                .reduce((earlier, later) -> later)
+                .flatMap(election -> RetryTimeout.of(scenario)
+                        .flatMap(timeout ->
+                                timeout.explain(longest, election.timeNanos(), availability.ordinaryLatencyNanos())));
+    }
+
+    /** A leader counts until its successor is elected. */
+    private Map<String, Double> leaderRegions(WindowResult window, List<String> regionOf) {
+        Map<String, Double> seconds = new TreeMap<>();
+        for (List<Taken> ofGroup : elections.values()) {
+            double until = window.untilSeconds();
+            for (Taken election : Lists.reverse(ofGroup)) {
+                double from = Math.max(window.fromSeconds(), election.timeNanos() / NANOS_PER_SECOND);
+                if (from < until) {
+                    seconds.merge(regionOf.get(election.node()), until - from, Double::sum);
+                    until = from;
+                }
+            }
+        }
+        double total =
+                seconds.values().stream().mapToDouble(Double::doubleValue).sum();
+        seconds.replaceAll((region, own) -> own / total);
+        return seconds;
+    }
+
+    /** A node that leads at time zero was not elected. */
+    private Optional<RunNote> fixedLeader(List<String> regionOf) {
+        List<Taken> first =
+                elections.values().stream().map(ofGroup -> ofGroup.get(0)).toList();
+        if (first.stream().anyMatch(leader -> leader.timeNanos() > 0)) {
+            return Optional.empty();
+        }
+        String regions = first.stream()
+                .map(leader -> regionOf.get(leader.node()))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String role = GroupRole.of(first.get(0).role()).role();
+        return Optional.of(new RunNote(
+                Kind.FIXED_LEADER, scenario.protocol() + "'s first " + role + " is fixed in " + regions, 0));
+    }
+
+    private static double seconds(Duration time) {
+        return time.toNanos() / NANOS_PER_SECOND;
+    }
+}
