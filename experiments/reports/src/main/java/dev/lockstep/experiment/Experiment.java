@@ -116,9 +116,12 @@ public final class Experiment {
         return with(grid.with(Parameter.ofFunction(label, values, change)));
     }
 
-    /** Adds an arm to compare with the first scenario. It is named after its scenario, or else after its protocol. */
+    /**
+     * Adds an arm to compare with the first scenario. It is named after its scenario, or else after its protocol. If the first
+     * has that name, it is named after the fields that differ.
+     */
     public Experiment compareWith(Scenario other) {
-        return compareWith(Grid.nameOf(other), other);
+        return compareWith(grid.nameOfArm(other), other);
     }
 
     /** Adds an arm with this name to compare with the first scenario. */

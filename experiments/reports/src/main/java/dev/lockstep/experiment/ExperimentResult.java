@@ -67,7 +67,7 @@ public final class ExperimentResult {
             Supplier<Optional<ArmComparison>> differences,
             @Nullable Path directory) {
         SweepPlan plan = execution.plan();
-        execution.reportingCost(System.err::println);
+        execution.reportingCost(System.err::println, false);
         Path capsules = directory == null ? capsuleDirectory(plan) : SweepFolder.capsules(directory.toAbsolutePath());
         SweepCollector collector = new SweepCollector(plan, output, capsules);
         long startNanos = System.nanoTime();

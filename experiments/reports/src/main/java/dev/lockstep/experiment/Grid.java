@@ -1,6 +1,7 @@
 package dev.lockstep.experiment;
 
 import com.google.common.collect.ImmutableList;
+import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.ArmGrid;
@@ -11,6 +12,7 @@ import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** The scenarios of an experiment: a {@link Sweep}, or an {@link ArmGrid} if there are arms. */
 record Grid(Scenario base, List<Parameter> parameters, List<Arm> arms) {
@@ -119,12 +121,23 @@ record Grid(Scenario base, List<Parameter> parameters, List<Arm> arms) {
         }
     }
 
+    /** Returns a name that tells a scenario from the base, unless they are equal. */
+    String nameOfArm(Scenario other) {
+        List<FieldDifference> differences = FieldDifference.between(
+                ScenarioTree.of(base).toJson(), ScenarioTree.of(other).toJson());
+        return differences.isEmpty() || !nameOf(other).equals(baseName())
+                ? nameOf(other)
+                : differences.stream()
+                        .map(field -> field.path() + "=" + field.other())
+                        .collect(Collectors.joining(","));
+    }
+
     private String baseName() {
         return nameOf(base);
     }
 
     /** Returns the name of a scenario, or of its protocol if it is unnamed. */
-    static String nameOf(Scenario scenario) {
+    private static String nameOf(Scenario scenario) {
         return scenario.name().equals("unnamed") ? scenario.protocol() : scenario.name();
     }
 }

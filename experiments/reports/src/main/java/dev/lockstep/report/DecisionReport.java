@@ -64,7 +64,7 @@ final class DecisionReport {
         int head = omitted == 0 ? decisions.size() : maxRows / 2;
         decisions.subList(0, head).forEach(decision -> addRow(table, decision));
         if (omitted > 0) {
-            table.row("", "", "and " + ReportNumbers.integer(omitted) + " more, listed by --json", "");
+            table.row("", "", "and " + ReportNumbers.integer(omitted) + " more, in the result's decisions", "");
             decisions.subList(head + omitted, decisions.size()).forEach(decision -> addRow(table, decision));
         }
         return table;

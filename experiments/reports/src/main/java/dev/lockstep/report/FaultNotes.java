@@ -116,7 +116,7 @@ public final class FaultNotes {
         List<String> lines = new ArrayList<>(listed.subList(0, Math.min(MAX_FAULTS, listed.size())));
         if (listed.size() > MAX_FAULTS) {
             lines.add("note: " + ReportNumbers.counted(listed.size() - MAX_FAULTS, "more note")
-                    + " on faults that had no effect; --json lists all");
+                    + " on faults that had no effect");
         }
         if (generated > 0) {
             lines.add("note: " + ReportNumbers.counted(generated, "randomly generated fault") + " had no effect"

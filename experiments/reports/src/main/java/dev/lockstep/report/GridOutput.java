@@ -56,7 +56,7 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
         String shard = plan.shard().equals(Shard.WHOLE)
                 ? ""
                 : ", of which shard " + plan.shard().text() + " has " + plan.runs();
-        out.println("sweep   scenario " + plan.name() + (fixed.isEmpty() ? "" : " with " + fixed) + "   " + sizes
+        out.println("sweep   scenario " + plan.title() + (fixed.isEmpty() ? "" : " with " + fixed) + "   " + sizes
                 + seeds + (seeds == 1 ? " seed = " : " seeds = ") + runs + " runs" + shard);
     }
 

@@ -54,7 +54,7 @@ public final class RunReport {
 
     /** Prints the verdict and the main metrics on one screen. */
     public static void printSummary(RunResult result, PrintStream out) {
-        summary(result, RunSummary.SCREEN_LINES, false).print(out);
+        RunSummary.withoutHints(result).print(out);
     }
 
     /**

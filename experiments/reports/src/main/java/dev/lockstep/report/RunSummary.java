@@ -45,6 +45,9 @@ final class RunSummary {
     /** Whether violations are wrapped for a terminal. Otherwise each stays one line, which scripts extract. */
     private final boolean wrapsFindings;
 
+    /** Whether to name the options of the command line that show more. */
+    private boolean hasHints = true;
+
     private final List<Part> parts = new ArrayList<>();
 
     /** The parts that are single lines of text, which are wrapped if there is room. */
@@ -68,6 +71,13 @@ final class RunSummary {
 
     static Summary of(RunResult result, int maxLines, boolean wrapsFindings) {
         return new RunSummary(maxLines, wrapsFindings).layOut(result);
+    }
+
+    /** Returns one screen for a Java program, which has no command-line options. */
+    static Summary withoutHints(RunResult result) {
+        RunSummary summary = new RunSummary(SCREEN_LINES, false);
+        summary.hasHints = false;
+        return summary.layOut(result);
     }
 
     static Summary of(TrialsReport trials, @Nullable String seeds, int maxLines, boolean wrapsFindings) {
@@ -185,7 +195,7 @@ final class RunSummary {
 
     private void addFooter(String fingerprint) {
         add(labelled("fingerprint", fingerprint));
-        if (isAlone()) {
+        if (isAlone() && hasHints) {
             add(labelled("more", "--verbose prints all tables; --report run.html writes a report with charts"));
         }
     }
@@ -256,7 +266,7 @@ final class RunSummary {
         return isClean ? "" : ReportNumbers.coverage(runs.with(status), allRuns);
     }
 
-    private static List<String> ineffectiveFaults(RunResult result, int room) {
+    private List<String> ineffectiveFaults(RunResult result, int room) {
         List<String> lines = FaultNotes.of(result.faults()).stream()
                 .flatMap(note -> fit(note, 3).stream())
                 .toList();
@@ -268,7 +278,7 @@ final class RunSummary {
         String counts = ReportNumbers.counted(ineffective.size() - overrides, "fault")
                 + (overrides == 0 ? "" : " and " + ReportNumbers.counted(overrides, "override"));
         String brief = ineffective.isEmpty() ? "a node exited" : counts + " had no effect";
-        return lines.size() <= room ? lines : List.of("note: " + brief + "; see --verbose");
+        return lines.size() <= room ? lines : List.of("note: " + brief + (hasHints ? "; see --verbose" : ""));
     }
 
     private static boolean hasOperations(RunResult result) {

@@ -4,6 +4,7 @@ import dev.lockstep.analysis.Precision;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FailedRun;
@@ -93,6 +94,7 @@ public final class SweepReport {
         String fixed = plan.fixed().stream()
                 .map(axis -> axis.path() + "=" + axis.values().get(0))
                 .collect(Collectors.joining(" "));
+        String varied = plan.varying().stream().map(Axis::path).collect(Collectors.joining(", "));
         MetricLabels labels = labels();
         return content(labels::title)
                 .section("Metrics")
@@ -100,7 +102,10 @@ public final class SweepReport {
                 .banner(Verdicts.of(result))
                 .findings(SweepLines.failures(result))
                 .thresholds(thresholds)
-                .page("Sweep of " + plan.name(), "seeds " + plan.seeds() + "\n" + fixed, command);
+                .page(
+                        "Sweep of " + plan.title() + (varied.isEmpty() ? "" : " over " + varied),
+                        "seeds " + plan.seeds() + "\n" + fixed,
+                        command);
     }
 
     /** Returns the report as the fields of a JSON object, with all metrics of all cells. */
@@ -193,7 +198,7 @@ public final class SweepReport {
         }
         String others = String.join(", ", result.plan().measureNames());
         return "no clients, so neither throughput nor latency"
-                + (others.isEmpty() ? "" : "; --measure NAME shows: " + others);
+                + (others.isEmpty() ? "" : "; other metrics to measure: " + others);
     }
 
     /** Returns the table's legend, or the reason why there are no metrics. */

@@ -39,6 +39,9 @@ final class ThroughputBars {
     /** The seconds in which the load paused. */
     private final BitSet paused = new BitSet();
 
+    /** The seconds in which a client certainly waited. If one has no success, it is not averaged with others. */
+    private final BitSet stalled = new BitSet();
+
     /** The whole seconds of the load after its first success. */
     private final int[] whole;
 
@@ -86,11 +89,23 @@ final class ThroughputBars {
 
     static ThroughputBars of(RunResult result) {
         List<Long> perSecond = result.succeededPerSecond();
-        return new ThroughputBars(
+        ThroughputBars bars = new ThroughputBars(
                 perSecond,
                 firstWait(result, served(perSecond).getMin()),
                 endsUnserved(result) ? result.virtualSeconds() : 0,
                 waits(result)::get);
+        result.slowestOperations().forEach(slow -> bars.stall(slow.atSeconds(), slow.latencyMillis() / 1_000));
+        List<FaultWindow> faults = FaultWindow.effective(result.faults());
+        for (int i = 0; i < Math.min(faults.size(), result.faultImpacts().size()); i++) {
+            bars.stall(faults.get(i).fromSeconds(), result.faultImpacts().get(i).outageSeconds());
+        }
+        return bars;
+    }
+
+    private void stall(double fromSeconds, double seconds) {
+        if (seconds >= 2 * MIN_WAIT_SECONDS) {
+            mark(stalled, fromSeconds, fromSeconds + seconds);
+        }
     }
 
     /** Returns the seconds in which, by the latencies and failures of the run, a client may have been waiting. */
@@ -164,11 +179,7 @@ final class ThroughputBars {
             if (from + secondsPerColumn <= loadFrom || paused.nextClearBit(from) >= until) {
                 idle.add(rates.size());
             }
-            rates.add(IntStream.range(Math.max(from, firstSuccess), until)
-                    .filter(second -> !paused.get(second))
-                    .mapToDouble(this::rateAround)
-                    .min()
-                    .orElse(0));
+            rates.add(worstRate(from, until));
         }
         StringBuilder bars = new StringBuilder(Sparkline.of(rates));
         idle.forEach(column -> bars.setCharAt(column, '·'));
@@ -183,7 +194,17 @@ final class ThroughputBars {
                 "  " + bars);
     }
 
-    private String statistic(int secondsPerColumn) {
+    /** Returns the lowest rate under load between two seconds, or 0 if there was no load. */
+    double worstRate(int from, int until) {
+        return IntStream.range(Math.max(from, firstSuccess), Math.min(until, loadUntil))
+                .filter(second -> !paused.get(second))
+                .mapToDouble(this::rateAround)
+                .min()
+                .orElse(0);
+    }
+
+    /** Describes the value of a column, after a comma; empty if it is the plain rate. */
+    String statistic(int secondsPerColumn) {
         if (secondsPerColumn == 1) {
             return windowSeconds == 1 ? "" : ", mean over " + text(windowSeconds);
         }
@@ -192,7 +213,7 @@ final class ThroughputBars {
 
     /** Returns the rate in the window around a second. A partial second takes that of the nearest whole ones. */
     private double rateAround(int second) {
-        if (whole.length == 0) {
+        if (whole.length == 0 || (stalled.get(second) && perSecond.get(second) == 0)) {
             return perSecond.get(second);
         }
         int found = Arrays.binarySearch(whole, second);

@@ -189,13 +189,13 @@ final class TimeCharts {
     }
 
     /** Plots successful operations per second, and unsuccessful ones if there were any. */
-    private Chart throughput() {
+    Chart throughput() {
         LatencyOverTime overTime = result.latencyOverTime();
         List<Series> series = new ArrayList<>();
         if (result.succeededPerSecond().size() < MIN_SECONDS) {
             series.add(rate("ok", overTime, LatencyInterval::succeeded));
         } else {
-            series.add(succeeded());
+            series.addAll(succeeded());
         }
         if (overTime.intervals().stream().anyMatch(interval -> interval.unsuccessful() > 0)) {
             series.add(rate("failed or abandoned", overTime, LatencyInterval::unsuccessful));
@@ -212,7 +212,10 @@ final class TimeCharts {
         return new Chart("Latency", time, ChartAxis.logarithmic("latency", "ms"), series, bands);
     }
 
-    private Series succeeded() {
+    /** Returns the mean of each column and, if a column has several seconds, the worst: a mean hides short outages. */
+    private List<Series> succeeded() {
+        ThroughputBars bars = ThroughputBars.of(result);
+        List<Point> worst = new ArrayList<>();
         List<Long> perSecond = result.succeededPerSecond();
         int secondsPerColumn = (perSecond.size() + MAX_COLUMNS - 1) / MAX_COLUMNS;
         List<Point> points = new ArrayList<>();
@@ -223,8 +226,12 @@ final class TimeCharts {
                     .average()
                     .orElse(0);
             points.add(Point.of(from / secondsPerUnit, mean));
+            worst.add(Point.of(from / secondsPerUnit, Math.min(mean, bars.worstRate(from, until))));
         }
-        return rateSteps("ok", points, perSecond.size());
+        Series means = rateSteps("ok", points, perSecond.size());
+        return secondsPerColumn == 1
+                ? List.of(means)
+                : List.of(means, rateSteps("ok" + bars.statistic(secondsPerColumn), worst, perSecond.size()));
     }
 
     private Series rate(String name, LatencyOverTime overTime, ToDoubleFunction<LatencyInterval> count) {

@@ -15,7 +15,7 @@ final class Warnings {
         List<String> lines = new ArrayList<>();
         warnings.stream().limit(MAX_SHOWN).forEach(warning -> lines.add("warning: " + warning));
         if (warnings.size() > MAX_SHOWN) {
-            lines.add("and " + ReportNumbers.integer(warnings.size() - MAX_SHOWN) + " more warnings: --json lists all");
+            lines.add("and " + ReportNumbers.integer(warnings.size() - MAX_SHOWN) + " more warnings");
         }
         return lines;
     }

@@ -38,10 +38,10 @@ class RunSummaryTest {
     }
 
     @Test
-    void aClusterWithoutAQuorumIsUndecidedAndHasNoLatency() {
+    void aClusterWithoutAQuorumIsUndecidedAndHasOnlyLowerBoundsOfLatency() {
         assertThat(summary(run(
                         "{protocol: raft, nodes: 2, clients: 1, faults: [crash: {node: 1, at: 1ms}], duration: 3s}")))
-                .contains("UNDECIDED", "latency      not measured")
+                .contains("UNDECIDED", "latency      p50 above", "100 % unanswered")
                 .doesNotContain("all checks held");
     }
 

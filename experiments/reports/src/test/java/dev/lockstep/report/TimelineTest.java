@@ -2,7 +2,9 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Chart;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
@@ -61,6 +63,20 @@ class TimelineTest {
                         .get(1))
                 .endsWith("  ")
                 .contains("█");
+    }
+
+    @Test
+    void aLongRunAtALowRateKeepsAShortOutageInItsSparklineAndChart() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                {protocol: raft, nodes: 1, clients: 1, duration: 1h, workload: {openLoop: {rate: 1, arrivals: CONSTANT}},
+                 faults: [crash: {node: 0, at: 1801s, restartAfter: 2s}]}"""), 1);
+        Chart chart = new TimeCharts(result).throughput();
+
+        assertThat(new Timeline(result).lines(List.of()).get(1)).matches("  [▆-█]{30} [▆-█]{29}");
+        assertThat(chart.series().get(1).points())
+                .filteredOn(point -> point.y() == 0)
+                .extracting(point -> point.x())
+                .containsExactly(30.0);
     }
 
     @Test

@@ -11,10 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds assignments that make a long run short, and leave its scenario valid. */
+/** Finds assignments that make a long run short, and leave its scenario valid and its faults intact. */
 @Internal
 public final class ShorterRun {
     /** The wall-clock time that a shortened run should take. */
@@ -25,10 +26,6 @@ public final class ShorterRun {
 
     private static final int LARGE_CLUSTER = 100;
     private static final String RATE = "workload.openLoop.rate=";
-
-    /** Each removes something that can refer to a time after the new end, or to a node beyond the new size. */
-    private static final List<String> REMOVALS = List.of(
-            "faults=[]", "randomFaults=null", "administration=[]", "randomAdministration=null", "overrides=null");
 
     private final ScenarioTree tree;
     private final Scenario scenario;
@@ -76,7 +73,8 @@ public final class ShorterRun {
         long wanted = DefaultWorkload.oneDigit(Math.max(MIN_LOADED_SECONDS, loaded / factor))
                 .longValue();
         for (long length = wanted; length <= loaded / 2; length *= 2) {
-            if (choose(List.of("duration=" + DurationText.format(Duration.ofSeconds(start + length))))) {
+            if (keepsFaults(scenario, Duration.ofSeconds(start + length))
+                    && choose(List.of("duration=" + DurationText.format(Duration.ofSeconds(start + length))))) {
                 return loaded / length;
             }
         }
@@ -142,20 +140,29 @@ public final class ShorterRun {
         return assignments;
     }
 
-    /** Adds assignments with the removals that they require, and returns false if no removal makes them valid. */
+    /** Returns whether a run of this duration contains all faults and actions of a scenario, and time to recover from them. */
+    public static boolean keepsFaults(Scenario scenario, Duration duration) {
+        if (duration.compareTo(scenario.duration()) >= 0) {
+            return true;
+        }
+        List<Duration> ends = new ArrayList<>();
+        scenario.faults()
+                .flattened()
+                .forEach(fault -> ends.add(fault.at().plus(Objects.requireNonNullElse(fault.window(), Duration.ZERO))));
+        scenario.administration().forEach(action -> ends.add(action.at()));
+        Optional.ofNullable(scenario.randomFaults()).ifPresent(random -> ends.add(random.healAt()));
+        Optional.ofNullable(scenario.randomAdministration()).ifPresent(random -> ends.add(random.until()));
+        Duration recovery = scenario.deployment().timeouts().stream().reduce(Duration.ofSeconds(1), Duration::plus);
+        // a trigger can fire at any time
+        return !scenario.faults().hasTrigger()
+                && ends.stream().allMatch(end -> end.plus(recovery).compareTo(duration) <= 0);
+    }
+
+    /** Adds assignments, unless they are not allowed or make the scenario invalid. */
     private boolean choose(List<String> assignments) {
-        List<String> removals = REMOVALS.stream()
-                .filter(removal -> isAllowed(removal) && !chosen.contains(removal))
-                .toList();
-        List<String> all =
-                Stream.of(chosen, assignments, removals).flatMap(List::stream).toList();
+        List<String> all = Stream.concat(chosen.stream(), assignments.stream()).toList();
         if (!assignments.stream().allMatch(this::isAllowed) || !isValid(all)) {
             return false;
-        }
-        for (String removal : removals) {
-            List<String> fewer =
-                    all.stream().filter(other -> !other.equals(removal)).toList();
-            all = tree.toJson().path(path(removal)).isMissingNode() || isValid(fewer) ? fewer : all;
         }
         chosen = all;
         return true;

@@ -13,8 +13,9 @@ class ShorterRunTest {
             delimiter = '|',
             value = {
                 "protocol: raft, duration: 24h | 800 | duration=1001s",
-                "protocol: raft, faults: [{crash: {node: 0, at: 2s}}] | 100 | duration=6s",
-                "protocol: raft, faults: [{crash: {node: 0, at: 50s}}] | 100 | duration=6s faults=[]",
+                "protocol: raft, faults: [{crash: {node: 0, at: 2s}}] | 100 | duration=11s",
+                "protocol: raft, faults: [{crash: {node: 0, at: 50s}}] | 100 | workload.openLoop.rate=10",
+                "protocol: raft, faults: [{crash: {node: 0, at: 2s, restartAfter: 9s}}] | 100 | duration=21s workload.openLoop.rate=20",
                 "protocol: raft, workload: {openLoop: {start: 30s}} | 100 | duration=33s",
                 "protocol: pbft, nodes: 500, workload: {openLoop: {}} | 9000 | duration=4s workload.openLoop.rate=1",
                 "protocol: swim, nodes: 900, clients: 0, duration: 1s | 500 | nodes=90",

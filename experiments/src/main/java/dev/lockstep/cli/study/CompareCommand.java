@@ -19,7 +19,6 @@ import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.NoteReport;
 import dev.lockstep.report.Summary;
-import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
@@ -35,6 +34,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -295,11 +295,7 @@ public final class CompareCommand extends Subcommand {
                 }
             }
             variants.forEach(variant -> grid.variant(Variant.parse(variant)));
-            for (String name : scenarios) {
-                CatalogEntry entry = ScenarioSource.find(name);
-                ScenarioTree tree = ScenarioSource.tree(entry).with(fixed);
-                grid.arm(tree.toJson().path("name").asText(entry.name()), tree);
-            }
+            addScenarios(grid, fixed);
             ScenarioTree first = ScenarioSource.tree(ScenarioSource.find(scenarios.get(0)));
             for (String change : changes) {
                 List<String> own = Arms.assignments(change);
@@ -313,6 +309,22 @@ public final class CompareCommand extends Subcommand {
                                 + " must be compared with something: name a second scenario, or a change such as --arm nodes=7");
             }
             return grid;
+        }
+
+        /** Names each arm after its scenario, or after its file if that name is missing or shared. */
+        private void addScenarios(ArmGrid grid, List<String> fixed) {
+            List<ScenarioTree> trees = scenarios.stream()
+                    .map(source ->
+                            ScenarioSource.tree(ScenarioSource.find(source)).with(fixed))
+                    .toList();
+            List<String> names = trees.stream()
+                    .map(tree -> tree.toJson().path("name").asText("unnamed"))
+                    .toList();
+            for (int i = 0; i < trees.size(); i++) {
+                String name = names.get(i);
+                boolean isDistinctive = !name.equals("unnamed") && Collections.frequency(names, name) == 1;
+                grid.arm(isDistinctive ? name : scenarios.get(i), trees.get(i));
+            }
         }
 
         private static void requireAssignments(String change, List<String> own) {

@@ -77,7 +77,7 @@ final class SweepSession {
 
     /** Prints the projected time of a long sweep, and a {@code --set} that shortens it. */
     SweepSession reportingCost() {
-        execution.reportingCost(line -> ProgressDisplay.printLine(session, line));
+        execution.reportingCost(line -> ProgressDisplay.printLine(session, line), true);
         return this;
     }
 

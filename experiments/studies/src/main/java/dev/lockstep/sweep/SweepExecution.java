@@ -11,6 +11,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.ShorterRun;
 import dev.lockstep.scenario.engine.ClusterMemory;
 import dev.lockstep.store.LockstepVersion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ public final class SweepExecution {
     private volatile boolean isStopped;
     private @Nullable Consumer<String> progressLines;
     private volatile @Nullable ProgressForecast projection;
+    private boolean suggestsOptions;
 
     SweepExecution(SweepPlan plan, int workers, RunExecutor executor) {
         this(
@@ -157,10 +159,11 @@ public final class SweepExecution {
 
     /**
      * Reports the cost of local runs: rejects a cell that cannot fit the heap now instead of after the cells before it,
-     * and passes the lines of a {@link ProgressForecast} to a listener.
+     * and passes the lines of a {@link ProgressForecast} to a listener. Only a command line is told how to shorten the runs.
      */
     @Internal
-    public SweepExecution reportingCost(Consumer<String> listener) {
+    public SweepExecution reportingCost(Consumer<String> listener, boolean isCommandLine) {
+        suggestsOptions = isCommandLine;
         if (!(executor instanceof RemoteRuns)) {
             for (int run = 0; run < plan.runs(); run = plan.endOfCell(run)) {
                 new ClusterMemory(plan.cellOf(run).scenario()).require();
@@ -381,6 +384,9 @@ public final class SweepExecution {
 
     /** Returns assignments that shorten a cell, override no parameter, and are valid for the first and last cells too. */
     private List<String> shortening(Cell cell, double seconds) {
+        if (!suggestsOptions) {
+            return List.of();
+        }
         List<String> assignments = ShorterRun.of(
                 ScenarioTree.of(cell.scenario()),
                 seconds,
@@ -388,7 +394,16 @@ public final class SweepExecution {
                         .noneMatch(axis -> axis.path().startsWith(path) || path.startsWith(axis.path())));
         try {
             for (int index : List.of(0, plan.runs() - 1)) {
-                ScenarioTree.of(plan.cellOf(index).scenario()).with(assignments).bind();
+                Duration shorter = ScenarioTree.of(plan.cellOf(index).scenario())
+                        .with(assignments)
+                        .bind()
+                        .duration();
+                boolean isCut = !shorter.equals(plan.cellOf(index).scenario().duration());
+                if (isCut
+                        && !plan.cells().stream()
+                                .allMatch(other -> ShorterRun.keepsFaults(other.scenario(), shorter))) {
+                    return List.of();
+                }
             }
             return assignments;
         } catch (InvalidInputException notForAllCells) {

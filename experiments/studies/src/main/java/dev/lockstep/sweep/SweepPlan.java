@@ -113,6 +113,22 @@ public record SweepPlan(
         return base.toJson().path("name").asText("unnamed");
     }
 
+    /** Returns the {@link #name}, or the protocols of the cells if the name is missing or suggests only one of them. */
+    @Internal
+    public String title() {
+        List<String> protocols = cells.stream()
+                .map(cell -> cell.scenario().protocol())
+                .distinct()
+                .toList();
+        String baseProtocol = base.toJson().path("protocol").asText();
+        String all = String.join(", ", protocols);
+        if (name().equals("unnamed") || name().equals(baseProtocol)) {
+            return all;
+        }
+        boolean misleads = !baseProtocol.isEmpty() && name().contains(baseProtocol) && !all.equals(baseProtocol);
+        return misleads ? all + " (based on " + name() + ")" : name();
+    }
+
     /** Returns the runtime revisions of the cells, in ascending order. */
     @Internal
     public List<Integer> runtimeRevisions() {

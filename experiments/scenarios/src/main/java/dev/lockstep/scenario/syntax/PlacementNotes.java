@@ -1,7 +1,10 @@
 package dev.lockstep.scenario.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
@@ -12,6 +15,8 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,9 @@ public final class PlacementNotes {
                 && LocationExpansion.acceptsLocations(scenario.options(), LocationExpansion.WITNESSES)) {
             scatteredWitness(scenario, regions, pinned).ifPresent(notes::add);
         }
+        if (scenario.network().topology() instanceof Topology.Regions regions) {
+            remoteClients(scenario, regions).ifPresent(notes::add);
+        }
         if (pinned != null) {
             Cluster cluster = scenario.cluster();
             IntSummaryStatistics counts = IntStream.range(0, cluster.machines())
@@ -43,6 +51,26 @@ public final class PlacementNotes {
             }
         }
         return notes;
+    }
+
+    private static Optional<String> remoteClients(Scenario scenario, Topology.Regions regions) {
+        Cluster cluster = scenario.cluster();
+        GroupIds ids = GroupIds.of(scenario.groups(), cluster);
+        SetMultimap<Integer, String> served = LinkedHashMultimap.create();
+        IntStream.range(0, cluster.replicas())
+                .forEach(node -> served.put(ids.groupOf(node), regions.regionOf(node, cluster)));
+        SortedSet<String> remote = new TreeSet<>();
+        for (int node = cluster.replicas(); node < cluster.replicas() + cluster.clients(); node++) {
+            String region = regions.regionOf(node, cluster);
+            if (!served.containsEntry(ids.groupOf(node), region)) {
+                remote.add(region);
+            }
+        }
+        return remote.isEmpty()
+                ? Optional.empty()
+                : Optional.of("clients in " + String.join(", ", remote) + " have no replica"
+                        + (scenario.groups() > 1 ? " of their group" : "")
+                        + " in their region, so all of their requests cross regions");
     }
 
     private static Optional<String> scatteredWitness(

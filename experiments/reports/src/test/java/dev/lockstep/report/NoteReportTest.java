@@ -1,0 +1,113 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Section;
+import dev.lockstep.scenario.NoteCounts;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNote.Kind;
+import dev.lockstep.scenario.RunNotes;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class NoteReportTest {
+    private static final String CRASH = "duration: 14s, faults: [crash: {node: leader, at: 5s}], ";
+    private static final String FAST = "electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms";
+    private static final String SLOW = "options: {electionTimeoutMin: 3s, electionTimeoutMax: 3500ms}";
+    private static final String WAN =
+            "duration: 5s, network: {topology: {regions: {names: [us-east-1, eu-west-1, us-west-2]}}}";
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void everyKindIsReportedOnceWithItsRunsInEveryFormat(Kind kind) {
+        NoteCounts counts = new NoteCounts();
+        counts.add("a", List.of(), stored(List.of(new RunNote(kind, "QUOTA", 0.5))));
+        counts.add("a", List.of(), stored(List.of(new RunNote(kind, "QUOTA", 0.7))));
+        counts.add("a", List.of(), stored(List.of()));
+        NoteReport report = new NoteReport(counts);
+
+        assertThat(report.lines()).singleElement().asString().contains("in 2 of 3 runs of a");
+        String line = report.lines().get(0);
+        assertThat(report.on(new Page("t", "", List.of(Section.of("s"))))
+                        .sections()
+                        .get(0)
+                        .blocks())
+                .containsExactly(new Prose(line));
+        assertThat(LockstepMapper.json().write(report.inJson(Map.of())))
+                .containsOnlyOnce(line.substring(NoteText.PREFIX.length()))
+                .contains("\"runs\":2,\"ofRuns\":3");
+    }
+
+    private static RunNotes stored(List<RunNote> notes) {
+        return LockstepMapper.json()
+                .bind(LockstepMapper.json().toTree(Map.of("stopped", "TIME_LIMIT", "caveats", notes)), RunNotes.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "protocol: raft, duration: 5s | ''",
+                "protocol: pbft, duration: 5s | ''",
+                "protocol: gossip, duration: 5s | ''",
+                "protocol: raft, duration: 5s, faults: [crash: {node: 0, at: 0s}], workload: {openLoop: {start: 4s}} | ''",
+                CRASH + "protocol: raft, options: {" + FAST + "} | RETRY_AFTER_ELECTION",
+                CRASH + "protocol: raft, nodes: 6, clients: 2, groups: 2, options: {" + FAST
+                        + "} | RETRY_AFTER_ELECTION",
+                CRASH + "protocol: raft, options: {retryTimeout: 60ms, " + FAST + "} | ''",
+                CRASH + "protocol: raft, " + SLOW + " | ''",
+                CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | RETRY_BEFORE_ELECTION",
+                CRASH + "protocol: pbft, options: {clients: {retryTimeout: 200ms}} | ''",
+                "protocol: raft, duration: 5s, " + SLOW + " | LONG_STARTUP",
+                "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW + " | TOO_SHORT",
+                "protocol: raft, duration: 9s, faults: [crash: {node: 0, at: 1100ms}], " + SLOW
+                        + " | STARTUP_IN_WINDOW",
+                "protocol: raft, duration: 6s, window: {until: 4s}, faults: [crash: {node: follower, at: 5s}] | FAULT_OUTSIDE_WINDOW",
+                CRASH + "protocol: pbft, options: {viewChangeTimeout: 20s} | UNSERVED OPEN_OUTAGE",
+                "protocol: pbft, " + WAN + " | FIXED_LEADER",
+                "protocol: raft, " + WAN + " | ''",
+                "protocol: gossip, nodes: 2, clients: 3, " + WAN + " | SCENARIO"
+            })
+    void aRunHasExactlyTheNotesThatApply(String fields, String kinds) {
+        assertThat(counts(fields).notes().stream()
+                        .map(note -> note.kind().name())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(kinds);
+    }
+
+    @Test
+    void theRegionsOfTheLeadersAreCounted() {
+        assertThat(new NoteReport(counts("protocol: pbft, " + WAN)).lines())
+                .contains("leader       us-east-1 in 2 runs")
+                .anyMatch(line -> line.contains("pbft's first primary is fixed in us-east-1 in 2 runs"));
+    }
+
+    @Test
+    void aJavaProgramIsToldTheLeadersRegionButNoOptions() {
+        RunResult result = Runner.run(Scenario.fromYaml("{protocol: pbft, " + WAN + "}"), 1);
+
+        assertThat(Summary.linesOf(out -> RunReport.printSummary(result, out)))
+                .contains("leader       in us-east-1")
+                .noneMatch(line -> line.contains("--"));
+    }
+
+    private static NoteCounts counts(String fields) {
+        Scenario scenario = Scenario.fromYaml("{" + fields + "}");
+        NoteCounts counts = new NoteCounts();
+        for (long seed = 1; seed <= 2; seed++) {
+            counts.add("", scenario, Runner.run(scenario, seed));
+        }
+        return counts;
+    }
+}

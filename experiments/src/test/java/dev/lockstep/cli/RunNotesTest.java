@@ -1,0 +1,121 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.experiment.Experiment;
+import dev.lockstep.experiment.ExperimentResult;
+import dev.lockstep.scenario.Scenario;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every result of several runs has the window, a note of the runs and a note of their scenario. */
+class RunNotesTest {
+    private static final String SCENARIO =
+            "{protocol: raft, nodes: 3, clients: 1, duration: 5s, runtimeRevision: 5, workload: {openLoop: {rate: 50}},"
+                    + " options: {electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms}, faults: [crash: {node: leader, at: 2s}]}";
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), SCENARIO);
+        Files.writeString(
+                directory.resolve("suite.yaml"),
+                "{cases: [{name: one, category: latency, scenario: " + SCENARIO
+                        + ", target: [latency.p50<1s], acceptable: [latency.p50<2s], critical: [latency.p50<3s]}]}");
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run @s.yaml",
+                "sweep @s.yaml --set nodes=3,5",
+                "compare @s.yaml --arm nodes=5",
+                "saturate @s.yaml --precision 50% --most 100 --threshold latency.p50<1s",
+                "diagnose @s.yaml",
+                "tune @s.yaml --over options.heartbeatInterval=40ms,50ms --minimize latency.p50",
+                "bench --suite @suite.yaml"
+            })
+    void aCommandReportsThem(String command) throws IOException {
+        assertInEveryFormat(command + " --seeds 1..3");
+    }
+
+    @Test
+    void storedRunsKeepThem() throws IOException {
+        output("sweep @s.yaml --seeds 1..2 --out @whole");
+        output("sweep @s.yaml --seeds 1..2 --shard 1/2 --out @one");
+        output("sweep @s.yaml --seeds 1..2 --shard 2/2 --out @two");
+
+        assertReported(output("merge @one @two --out @merged"));
+        assertInEveryFormat("compare --stored @whole @merged");
+    }
+
+    @Tag("ci")
+    @Test
+    void baselinesReportThem() throws IOException {
+        assertReported(output("baseline save @base.json --suite @suite.yaml --seeds 1..3"));
+        assertInEveryFormat("baseline compare @base.json");
+    }
+
+    @Test
+    void anExperimentReportsThem() {
+        Scenario scenario = Scenario.fromYaml(SCENARIO);
+        ExperimentResult result = Experiment.of(scenario)
+                .compareWith(scenario.toBuilder().nodes(5).build())
+                .run();
+
+        assertReported(result.toString());
+        assertThat(result.comparison().arms()).containsExactly("raft", "nodes=5");
+    }
+
+    @Test
+    void theTitleOfASweepNamesWhatVaries() {
+        assertThat(output("sweep raft --set protocol=raft,gossip --set duration=3s --seeds 1 --report @page.md"))
+                .startsWith("sweep   scenario raft, gossip ");
+        assertThat(directory.resolve("page.md")).content().contains("Sweep of raft, gossip over protocol");
+    }
+
+    private void assertInEveryFormat(String command) throws IOException {
+        assertReported(output(command));
+        assertReported(output(command + " --summary"));
+        assertReported(output(command + " --json --report @page.html"));
+        assertReported(Files.readString(directory.resolve("page.html")));
+    }
+
+    private static void assertReported(String output) {
+        assertThat(output.replaceAll("\\s+", " "))
+                .containsOnlyOnce("for latency, throughput and costs")
+                .containsOnlyOnce("retryTimeout=1s, not the election, sets the downtime in ")
+                .containsOnlyOnce("defaults of an earlier release")
+                .containsPattern("the latest is \\d+ \\(in \\d+ runs\\)");
+    }
+
+    private String output(String command) {
+        String[] args = Stream.of(command.split(" "))
+                .map(word -> word.startsWith("@")
+                        ? directory.resolve(word.substring(1)).toString()
+                        : word)
+                .toArray(String[]::new);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exitCode = Lockstep.execute(
+                args,
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+        assertThat(exitCode).as(err.toString(StandardCharsets.UTF_8)).isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
