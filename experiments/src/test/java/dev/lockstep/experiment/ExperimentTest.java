@@ -201,7 +201,8 @@ class ExperimentTest {
         assertThat(Metrics.value(Runner.run(idle, 1), Metrics.LATENCY_P99)).isEmpty();
         assertThatThrownBy(() -> result.estimate(Metrics.LATENCY_P99))
                 .isInstanceOf(NoSuchElementException.class)
-                .hasMessage("latencyP99Millis was not measured in echo: it is absent when no operation succeeded");
+                .hasMessage(
+                        "latencyP99Millis was not measured in echo: it is absent when no request ended or became overdue");
     }
 
     @Test

@@ -14,9 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param y the categories from top to bottom
  * @param measure the metric that the colours encode
  * @param values one row per y category, with one value per x category; null where there is no value
+ * @param minColorSpan the smallest range of values that the colour scale covers, so that it does not magnify noise
  */
 @Internal
-public record HeatMap(String title, ChartAxis x, ChartAxis y, String measure, List<List<@Nullable Double>> values)
+public record HeatMap(
+        String title,
+        ChartAxis x,
+        ChartAxis y,
+        String measure,
+        List<List<@Nullable Double>> values,
+        double minColorSpan)
         implements Block {
 
     private static final int DIGITS = 4;
@@ -31,6 +38,11 @@ public record HeatMap(String title, ChartAxis x, ChartAxis y, String measure, Li
         if (values.size() != y.categories().size() || values.stream().anyMatch(row -> row.size() != width)) {
             throw new IllegalArgumentException("title=" + title + " must have a value for each pair of names");
         }
+    }
+
+    /** Creates a heat map of values whose noise is unknown. */
+    public HeatMap(String title, ChartAxis x, ChartAxis y, String measure, List<List<@Nullable Double>> values) {
+        this(title, x, y, measure, values, 0);
     }
 
     /** Returns the values as a table. */

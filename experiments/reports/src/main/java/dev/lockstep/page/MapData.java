@@ -14,7 +14,8 @@ record MapData(
         ChartData.AxisData x,
         ChartData.AxisData y,
         String measure,
-        List<List<@Nullable Double>> values) {
+        List<List<@Nullable Double>> values,
+        double minColorSpan) {
 
     MapData(HeatMap map) {
         this(
@@ -23,6 +24,7 @@ record MapData(
                 ChartData.AxisData.of(map.x()),
                 ChartData.AxisData.of(map.y()),
                 map.measure(),
-                map.values());
+                map.values(),
+                map.minColorSpan());
     }
 }

@@ -7,13 +7,15 @@ import java.util.List;
  *
  * @param kind the type tag
  */
-record ParallelData(String kind, String title, List<ChartData.AxisData> axes, List<List<Double>> lines) {
+record ParallelData(
+        String kind, String title, List<ChartData.AxisData> axes, List<List<Double>> lines, double minColorSpan) {
 
     ParallelData(ParallelPlot plot) {
         this(
                 "PARALLEL",
                 plot.title(),
                 plot.axes().stream().map(ChartData.AxisData::of).toList(),
-                plot.lines());
+                plot.lines(),
+                plot.minColorSpan());
     }
 }

@@ -12,9 +12,11 @@ import java.util.stream.IntStream;
  * @param title the caption
  * @param axes the axes, from left to right
  * @param lines the values of each line; on a categorical axis, the index of the category
+ * @param minColorSpan the smallest range of values that the colour scale covers, so that it does not magnify noise
  */
 @Internal
-public record ParallelPlot(String title, List<ChartAxis> axes, List<List<Double>> lines) implements Block {
+public record ParallelPlot(String title, List<ChartAxis> axes, List<List<Double>> lines, double minColorSpan)
+        implements Block {
 
     private static final int DIGITS = 4;
 
@@ -31,6 +33,11 @@ public record ParallelPlot(String title, List<ChartAxis> axes, List<List<Double>
                 throw new IllegalArgumentException("line=" + line + " must have a value for each axis");
             }
         }
+    }
+
+    /** Creates a plot of values whose noise is unknown. */
+    public ParallelPlot(String title, List<ChartAxis> axes, List<List<Double>> lines) {
+        this(title, axes, lines, 0);
     }
 
     /** Returns the lines as the rows of a table. */

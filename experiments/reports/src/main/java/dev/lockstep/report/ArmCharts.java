@@ -10,12 +10,15 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -64,6 +67,22 @@ final class ArmCharts {
         return charts;
     }
 
+    /** Returns the legend of {@link #charts}. */
+    List<Block> notes() {
+        if (comparison.differences().isEmpty()) {
+            return List.of();
+        }
+        ChartMarks marks = new ChartMarks();
+        for (String measure : measures(comparison)) {
+            means(measure).forEach(mean -> marks.add(labels.title(measure), mean.name(), mean.value()));
+        }
+        List<Block> notes = new ArrayList<>(marks.notes());
+        notes.add(
+                new Prose(
+                        "Error bars are 95 % confidence intervals of the means. A paired difference can be significant although they overlap."));
+        return notes;
+    }
+
     private Block bars(String measure, List<Mean> means) {
         if (means.size() > MAX_BARS) {
             return new Prose("No chart of " + labels.title(measure) + ": it would have " + means.size()
@@ -71,12 +90,17 @@ final class ArmCharts {
         }
         List<Point> points = new ArrayList<>();
         for (Mean mean : means) {
-            points.add(Point.of(mean.value(), points.size()));
+            Estimate value = mean.value();
+            points.add(new Point(value.mean(), points.size(), value.low(), value.high()));
         }
         return Chart.of(
                 labels.title(measure),
                 labels.axis(measure),
-                ChartAxis.categories("", means.stream().map(Mean::name).toList()),
+                ChartAxis.categories(
+                        "",
+                        means.stream()
+                                .map(mean -> ChartMarks.label(mean.name(), mean.value()))
+                                .toList()),
                 List.of(new Series(labels.of(measure).text(), Form.BARS, points)));
     }
 
@@ -103,8 +127,8 @@ final class ArmCharts {
         Map<String, Mean> means = new LinkedHashMap<>();
         for (Difference difference : comparison.differences()) {
             if (difference.measure().equals(measure)) {
-                add(new Mean(comparison.first(), difference.cell(), difference.first()), means);
-                add(new Mean(difference.arm(), difference.cell(), difference.other()), means);
+                add(new Mean(comparison.first(), difference.cell(), difference.firstEstimate()), means);
+                add(new Mean(difference.arm(), difference.cell(), difference.otherEstimate()), means);
             }
         }
         return List.copyOf(means.values());
@@ -115,7 +139,7 @@ final class ArmCharts {
     }
 
     /** The mean of a metric for one arm in one cell. */
-    private record Mean(String arm, Map<String, String> cell, double value) {
+    private record Mean(String arm, Map<String, String> cell, Estimate value) {
 
         /** Returns a label made of the arm and the cell. */
         String name() {
@@ -161,30 +185,34 @@ final class ArmCharts {
             Function<Difference, String> label,
             Function<Difference, String> series) {
         List<Difference> relative = differences.stream()
-                .filter(difference -> difference.relative() != null)
+                .filter(difference ->
+                        difference.relative() != null && difference.difference().bound() == null)
                 .toList();
         List<Block> blocks = new ArrayList<>();
         if (!relative.isEmpty()) {
             List<String> rows = relative.stream().map(label).distinct().toList();
             Map<String, List<Point>> points = new LinkedHashMap<>();
             for (Difference difference : relative) {
-                points.computeIfAbsent(series.apply(difference), name -> new ArrayList<>())
+                points.computeIfAbsent(
+                                series.apply(difference)
+                                        + difference.difference().intervalMark(),
+                                name -> new ArrayList<>())
                         .add(point(difference, rows.indexOf(label.apply(difference))));
             }
             List<Series> all = new ArrayList<>();
             points.forEach((name, ofName) -> all.add(new Series(name, Form.POINTS, ofName)));
             blocks.add(Chart.of(title, ChartAxis.linear("difference", "%"), ChartAxis.categories("", rows), all));
         }
-        String without = String.join(
-                ", ",
-                differences.stream()
-                        .filter(difference -> difference.relative() == null)
-                        .map(label)
-                        .distinct()
-                        .toList());
-        if (!without.isEmpty()) {
-            blocks.add(new Prose(title + ". Not charted, because the reference value is 0: " + without + "."));
+        Map<String, Set<String>> omitted = new LinkedHashMap<>();
+        for (Difference difference : differences) {
+            boolean isBound = difference.difference().bound() != null;
+            if (isBound || difference.relative() == null) {
+                String reason = isBound ? "a mean is only a lower bound" : "the reference value is 0";
+                omitted.computeIfAbsent(reason, unseen -> new LinkedHashSet<>()).add(label.apply(difference));
+            }
         }
+        omitted.forEach((reason, names) -> blocks.add(
+                new Prose(title + ". Not charted, because " + reason + ": " + String.join(", ", names) + ".")));
         return blocks;
     }
 

@@ -39,11 +39,6 @@ final class AxisLines {
         add(line, new Point(x, estimate.mean(), estimate.low(), estimate.high()));
     }
 
-    /** Adds a point at a value of the axis. */
-    void add(String line, String value, double mean) {
-        add(line, Point.of(axis.number(value), mean));
-    }
-
     /** Returns the number of lines. */
     int count() {
         return lines.size();

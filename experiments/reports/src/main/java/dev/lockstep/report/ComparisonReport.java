@@ -88,7 +88,9 @@ public final class ComparisonReport {
         ArmCharts charts = new ArmCharts(comparison, labels);
         ComparisonReport labelled = new ComparisonReport(comparison.renamed(labels::title), arm, smallest);
         Report report = new Report("Side by side").banner(banner).findings(warnings());
-        report.charts(() -> Report.inGrid(charts.charts())).section("Findings");
+        report.charts(() -> Report.inGrid(charts.charts()))
+                .charts(charts::notes)
+                .section("Findings");
         labelled.findings().forEach(report::prose);
         if (!measures.isEmpty()) {
             // the charts replace the column of bars

@@ -60,8 +60,8 @@ final class RunHeadlines {
         String trials = ReportNumbers.counted(spread.count(), "trial");
         String note = spread.min() == spread.max()
                 ? "in " + trials
-                : "mean of " + trials + "; range " + format.apply(spread.min()) + " to " + format.apply(spread.max());
-        return new Headlines.Item(isPercent ? label.text() : label.title(), format.apply(spread.mean()), note);
+                : "mean of " + trials + "; range " + spread.text("min", format) + " to " + spread.text("max", format);
+        return new Headlines.Item(isPercent ? label.text() : label.title(), spread.text("mean", format), note);
     }
 
     private static Stream<Headlines.Item> ofClients(RunResult result) {

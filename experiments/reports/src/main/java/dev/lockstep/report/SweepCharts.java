@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,9 @@ final class SweepCharts {
     /** A chart with more bars is unreadable. */
     private static final int MAX_BARS = 40;
 
+    /** Means that differ only by noise spread over about two half-widths, which is then a quarter of the colour scale. */
+    private static final int HALF_WIDTHS_PER_SCALE = 8;
+
     private final SweepResult result;
     private final MetricLabels labels;
     private final List<Axis> axes;
@@ -68,6 +72,7 @@ final class SweepCharts {
         }
         List<Block> blocks = new ArrayList<>();
         List<Block> maps = new ArrayList<>();
+        ChartMarks marks = new ChartMarks();
         for (String measure : measures) {
             List<CellResult> cells = result.cells().stream()
                     .filter(cell -> cell.measures().containsKey(measure))
@@ -75,11 +80,14 @@ final class SweepCharts {
             if (!cells.isEmpty()) {
                 blocks.add(CellNames.isGrid(result.plan()) ? chart(measure, cells) : points(measure, cells));
                 heatMap(measure).ifPresent(maps::add);
+                cells.forEach(cell ->
+                        marks.add(labels.title(measure), CellNames.text(cell.cell(), axes), estimate(cell, measure)));
             } else {
                 blocks.add(new Prose("No chart of " + labels.title(measure) + ": no cell has a value."));
             }
         }
         List<Block> all = new ArrayList<>(Report.inGrid(blocks));
+        all.addAll(marks.notes());
         all.addAll(Report.inGrid(maps));
         parallel(measures).ifPresent(all::add);
         return all;
@@ -93,8 +101,9 @@ final class SweepCharts {
             return new Prose("No chart of " + labels.title(measure) + ": it would have " + cells.size()
                     + " bars. See the table.");
         }
-        List<String> names =
-                cells.stream().map(cell -> CellNames.text(cell.cell(), axes)).toList();
+        List<String> names = cells.stream()
+                .map(cell -> ChartMarks.label(CellNames.text(cell.cell(), axes), estimate(cell, measure)))
+                .toList();
         List<Point> points = new ArrayList<>();
         for (CellResult cell : cells) {
             Estimate estimate = estimate(cell, measure);
@@ -219,7 +228,20 @@ final class SweepCharts {
                 ChartAxis.categories(x.path(), columns),
                 ChartAxis.categories(y.path(), rows),
                 labels.title(measure),
-                values);
+                values,
+                colorSpan(measure));
+    }
+
+    /** Returns the smallest range for the colours of a metric. Unreliable intervals count too, since they show noise. */
+    private double colorSpan(String measure) {
+        double[] halfWidths = result.cells().stream()
+                .filter(cell -> cell.measures().containsKey(measure))
+                .mapToDouble(cell ->
+                        Objects.requireNonNullElse(estimate(cell, measure).halfWidth(), 0.0))
+                .filter(Double::isFinite)
+                .sorted()
+                .toArray();
+        return halfWidths.length == 0 ? 0 : HALF_WIDTHS_PER_SCALE * halfWidths[halfWidths.length / 2];
     }
 
     private static String text(Map<String, String> parameters, Axis axis) {
@@ -256,8 +278,9 @@ final class SweepCharts {
             }
             lines.add(line);
         }
+        String colored = shared.get(shared.size() - 1);
         return Optional.of(new ParallelPlot(
-                "All parameters and metrics, coloured by " + labels.title(shared.get(shared.size() - 1)), all, lines));
+                "All parameters and metrics, coloured by " + labels.title(colored), all, lines, colorSpan(colored)));
     }
 
     private static ChartAxis axis(Axis axis) {

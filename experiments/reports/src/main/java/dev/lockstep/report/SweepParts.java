@@ -162,13 +162,14 @@ final class SweepParts {
             Double low = mean.low();
             Double high = mean.high();
             List<String> texts = new ArrayList<>();
-            texts.add(text(mean.mean()));
-            texts.add(text(low == null || high == null ? null : new Interval(low, high)));
+            texts.add(mean.meanText(value -> text(value)));
+            texts.add(text(low == null || high == null ? null : new Interval(low, high)) + mean.intervalMark());
             if (isBootstrap) {
-                texts.add(text(one.bootstrap()));
+                texts.add(text(one.bootstrap()) + (one.bootstrap() == null ? "" : mean.intervalMark()));
             }
             for (QuantileEstimate quantile : one.quantiles()) {
-                texts.add(text(quantile.value())
+                texts.add((quantile.lowerBound() ? ReportNumbers.ABOVE : "")
+                        + text(quantile.value())
                         + (quantile.interval() == null ? "" : " (" + text(quantile.interval()) + ")"));
             }
             return texts;
@@ -202,7 +203,10 @@ final class SweepParts {
                         percent(effect.withOthers()));
             }
             table.row(naming.apply(one.measure()), "seeds", percent(one.chance()), "");
-            lines.add(sentence(one));
+            boolean isCensored = result.cells().stream()
+                    .map(cell -> cell.measures().get(one.measure()))
+                    .anyMatch(mean -> mean != null && mean.isLowerBound());
+            lines.add(sentence(one) + (isCensored ? "; some of the values are only lower bounds" : ""));
         }
         return new Part("sensitivity", "Sensitivity analysis", table, lines, List.of(), all);
     }
@@ -249,7 +253,7 @@ final class SweepParts {
                 + front.second().text());
         if (!on(front, ParetoFront.Place.PERHAPS).isEmpty()) {
             lines.add(
-                    "possibly: not significantly dominated (95 % confidence, paired by seed), but has worse means or missing values");
+                    "possibly: not significantly dominated (95 % confidence, paired by seed), but has worse means, lower bounds or missing values");
         }
         lines.addAll(Warnings.lines(front.warnings()));
         return new Part("pareto", "Pareto front", table, lines, List.of(paretoChart(front, first, second)), front);

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +80,12 @@ public final class SweepReport {
 
     private Report values(UnaryOperator<String> naming) {
         Report report = new Report(Report.RESULT).charts(() -> new SweepCharts(result, labels()).of(measures));
-        report.section("Values").table(table(naming)).gap().prose(legend()).prose(precision);
+        report.section("Values")
+                .table(table(naming))
+                .gap()
+                .prose(legend())
+                .prose(markLegend())
+                .prose(precision);
         for (SweepParts.Part part : parts(naming)) {
             part.content().accept(report.section(part.heading()));
         }
@@ -215,6 +222,22 @@ public final class SweepReport {
                         ? "every cell has the same seeds, " + result.plan().seeds()
                         : "every cell uses a prefix of the same seeds, "
                                 + result.plan().seeds());
+    }
+
+    /** Explains the marks that occur in the table. */
+    private List<String> markLegend() {
+        Set<String> lines = new TreeSet<>();
+        for (CellResult cell : result.cells()) {
+            for (String measure : measures) {
+                Estimate estimate = cell.measures().get(measure);
+                if (estimate != null && estimate.isLowerBound()) {
+                    lines.add("above: a lower bound, because a run ended before the wait that the metric measures");
+                } else if (estimate != null && estimate.unreliable() != null) {
+                    lines.add("unreliable: " + estimate.unreliable().explanation());
+                }
+            }
+        }
+        return List.copyOf(lines);
     }
 
     /** The column of one metric, with the same number of decimals in every row. */

@@ -2,11 +2,10 @@ package dev.lockstep.report;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -20,6 +19,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.sweep.Observation;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -227,7 +227,7 @@ public record TrialsReport(
                 failed.isEmpty() ? List.of() : failed.get(0).violations(),
                 failed.isEmpty() ? null : failed.get(0).seed(),
                 spreads(measured),
-                spreads(columns(held.isEmpty() ? results : held)),
+                metricSpreads(held.isEmpty() ? results : held),
                 undecided.size(),
                 undecided.subList(0, Math.min(MAX_LISTED, undecided.size())),
                 counts,
@@ -331,11 +331,11 @@ public record TrialsReport(
                     : "";
             table.row(
                     naming.apply(metric.getKey()) + coverage,
-                    ReportNumbers.of(spread.mean()),
-                    ReportNumbers.of(spread.min()),
-                    ReportNumbers.of(spread.p50()),
-                    ReportNumbers.of(spread.p99()),
-                    ReportNumbers.of(spread.max()));
+                    spread.text("mean", ReportNumbers::of),
+                    spread.text("min", ReportNumbers::of),
+                    spread.text("p50", ReportNumbers::of),
+                    spread.text("p99", ReportNumbers::of),
+                    spread.text("max", ReportNumbers::of));
         }
         return table;
     }
@@ -360,22 +360,17 @@ public record TrialsReport(
      * Collects each metric's values. A trial without a value is skipped: if no operation succeeded, latency is absent,
      * not 0.
      */
-    private static SortedMap<String, double[]> columns(List<RunResult> results) {
-        SortedMap<String, List<Double>> columns = new TreeMap<>(NameOrder.INSTANCE);
+    private static SortedMap<String, Spread> metricSpreads(List<RunResult> results) {
+        SortedMap<String, List<Observation>> columns = new TreeMap<>(NameOrder.INSTANCE);
         for (RunResult result : results) {
-            SortedMap<String, Number> metrics = new TreeMap<>(result.measures());
-            if (result.operations().invoked() > 0) {
-                metrics.put(OPERATIONS, result.operations().succeeded());
-            }
-            LatencySummary latency = new MeasuredRun(result).requests().latency();
-            if (latency.count() > 0) {
-                metrics.put(LATENCY_P50, latency.p50Millis());
-                metrics.put(LATENCY_P99, latency.p99Millis());
-            }
-            metrics.forEach((name, value) ->
-                    columns.computeIfAbsent(name, unseen -> new ArrayList<>()).add(value.doubleValue()));
+            boolean hasOperations = result.operations().invoked() > 0;
+            MetricValues.of(result).forEach((name, value) -> {
+                if (result.measures().containsKey(name) || (hasOperations && CLIENT_METRICS.contains(name))) {
+                    columns.computeIfAbsent(name, unseen -> new ArrayList<>()).add(Observation.of(value));
+                }
+            });
         }
-        return new TreeMap<>(Maps.transformValues(columns, Doubles::toArray));
+        return new TreeMap<>(Maps.transformValues(columns, Spread::ofObservations));
     }
 
     private static SortedMap<String, Spread> spreads(SortedMap<String, double[]> columns) {

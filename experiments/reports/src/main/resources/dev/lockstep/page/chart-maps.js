@@ -6,6 +6,7 @@ const SEQUENCES = {
   dark: ["#2f62a8", "#5d7ba6", "#8c909c", "#c4b375", "#f8e26a"],
 };
 const WIDE = 20;
+const MIN_RELATIVE_SPAN = 0.05;
 const NARROW_SCREEN = 560;
 const DENSE_COLUMNS = 32;
 
@@ -42,13 +43,26 @@ function rangeOf(values) {
   return { low: Math.min(...numbers), high: Math.max(...numbers) };
 }
 
+/** Widens the range of a colour scale, so that noise and negligible differences get similar colours. */
+function colorRange(chart, range) {
+  const span = Math.max(chart.minColorSpan, MIN_RELATIVE_SPAN * Math.max(-range.low, range.high));
+  if (range.high - range.low >= span) {
+    return range;
+  }
+  // values that may be fractions stay between 0 and 1
+  const floor = range.low >= 0 ? 0 : -Infinity;
+  const ceiling = range.high <= 1 ? 1 : Infinity;
+  const low = Math.max(floor, Math.min((range.low + range.high - span) / 2, ceiling - span));
+  return { low: low, high: Math.min(ceiling, low + span) };
+}
+
 /** Returns whether a heat map has too many columns to label and outline each cell, as one over time has. */
 function isDense(chart) {
   return chart.x.categories.length > DENSE_COLUMNS;
 }
 
 function heatMapOption(chart, theme, width) {
-  const range = chart.range || rangeOf(chart.values.flat());
+  const range = colorRange(chart, chart.range || rangeOf(chart.values.flat()));
   const middle = (toColor(range.low, range) + toColor(range.high, range)) / 2;
   const data = chart.values.flatMap((row, y) =>
     row.flatMap((value, x) => {
@@ -103,7 +117,7 @@ function heatMapOption(chart, theme, width) {
 function parallelOption(chart, theme, width) {
   const last = chart.axes.length - 1;
   const stacked = width < NARROW_SCREEN;
-  const range = rangeOf(chart.lines.map((line) => line[last]));
+  const range = colorRange(chart, rangeOf(chart.lines.map((line) => line[last])));
   return {
     animation: false,
     textStyle: { color: theme.ink, fontFamily: getComputedStyle(document.body).fontFamily },

@@ -41,17 +41,18 @@ class SweepQuestionsTest {
         List<String> cells = Files.readAllLines(folder.resolve("cells.csv"));
         assertThat(cells.get(0))
                 .endsWith(",undecided,bcaLow95,bcaHigh95,quantile0.5,quantile0.5Low95,quantile0.5High95,"
-                        + "quantile0.9,quantile0.9Low95,quantile0.9High95");
+                        + "quantile0.9,quantile0.9Low95,quantile0.9High95,bound,unreliable");
         assertThat(cells.get(1))
                 .contains(",operationsPerSecond,9,")
-                .endsWith(",,")
-                .doesNotEndWith(",,,");
+                .endsWith(",,,,")
+                .doesNotEndWith(",,,,,");
     }
 
     @Test
     void whoAsksForNothingHasTheFilesAsTheyWere() throws IOException {
         sweep("--seeds", "1..2", "--out", folder.toString());
-        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0)).endsWith(",low95,high95,undecided");
+        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0))
+                .endsWith(",low95,high95,undecided,bound,unreliable");
     }
 
     @Test
@@ -63,7 +64,8 @@ class SweepQuestionsTest {
                 .toArray(String[]::new));
         assertThat(output.out).contains("resumed      after 16 runs", "bootstrap (BCa)");
         assertThat(folder.resolve("runs.jsonl")).hasBinaryContent(runs);
-        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0)).endsWith(",bcaLow95,bcaHigh95");
+        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0))
+                .endsWith(",bcaLow95,bcaHigh95,bound,unreliable");
     }
 
     @Test
@@ -92,8 +94,8 @@ class SweepQuestionsTest {
                 .filter(line -> line.contains(",messages,"))
                 .toList();
         assertThat(cells).hasSize(4);
-        assertThat(cells.get(2)).startsWith("2,5,2s,").endsWith(",,,,");
-        assertThat(cells.get(3)).startsWith("3,5,3s,").doesNotEndWith(",");
+        assertThat(cells.get(2)).startsWith("2,5,2s,").endsWith(",".repeat(8));
+        assertThat(cells.get(3)).startsWith("3,5,3s,").doesNotEndWith(",".repeat(5));
     }
 
     @Tag("ci")
@@ -289,14 +291,33 @@ class SweepQuestionsTest {
                 "--set=duration=1300ms,3s",
                 "--set=workload={openLoop: {rate: 50, start: 0s}}",
                 "--seeds=1..6",
-                "--measure=latency.p99",
-                "--pareto=batches,latency.p50");
+                "--measure=wholeRun.latency.p99",
+                "--pareto=batches,wholeRun.latency.p50");
 
         assertThat(output.out)
                 .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
                 .containsPattern("1300ms .* possibly")
                 .containsPattern("3s .* yes")
                 .contains("latencyP99Millis", "batches has no registered direction");
+    }
+
+    @Test
+    void aLowerBoundIsNeitherOnTheFrontNorPrecise() {
+        Output output = sweep(
+                "--set=protocol=raft",
+                "--set=nodes=3",
+                "--set=duration=1300ms",
+                "--set=workload={openLoop: {rate: 50, start: 0s}}",
+                "--seeds=1..30",
+                "--measure=latency.p50",
+                "--quantile=0.99",
+                "--until=latency.p50 +-90%",
+                "--pareto=messages,latency.p50");
+
+        assertThat(output.out)
+                .containsPattern("above .* possibly")
+                .containsPattern("latencyP50Millis .* above .* above ")
+                .contains("latency.p50 is only a lower bound", "with 30 seeds: the mean is only a lower bound");
     }
 
     private static Output sweep(String... args) {

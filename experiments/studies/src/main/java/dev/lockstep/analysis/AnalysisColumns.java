@@ -15,8 +15,13 @@ import org.jspecify.annotations.Nullable;
 /** Adds the results of a {@link SweepAnalysis} to {@code cells.csv} as extra columns. */
 public final class AnalysisColumns implements CellColumns {
 
-    private static final List<String> DIFFERENCE_COLUMNS =
-            List.of("difference", "differenceLow95", "differenceHigh95", "differenceP");
+    private static final List<String> DIFFERENCE_COLUMNS = List.of(
+            "difference",
+            "differenceLow95",
+            "differenceHigh95",
+            "differenceP",
+            "differenceBound",
+            "differenceUnreliable");
 
     /** Identifies one metric of one cell. */
     private record Place(String cell, String measure) {}
@@ -74,6 +79,8 @@ public final class AnalysisColumns implements CellColumns {
                 values.add(difference.difference().low());
                 values.add(difference.difference().high());
                 values.add(difference.probability());
+                values.add(difference.difference().bound());
+                values.add(difference.difference().unreliable());
             }
         }
         return values;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cell the cell
  * @param measure the name of the metric
- * @param bootstrap the BCa interval of the mean; null if it was not requested or there are too few runs
+ * @param bootstrap the BCa interval of the mean; null if it was not requested, there are too few runs, or the mean is a lower bound
  * @param quantiles the requested quantiles; empty if no run has the metric
  */
 public record CellEstimates(

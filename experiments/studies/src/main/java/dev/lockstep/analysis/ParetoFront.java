@@ -1,13 +1,16 @@
 package dev.lockstep.analysis;
 
+import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.Observation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
  * The Pareto front of a sweep: the cells that no other cell dominates in two objectives.
@@ -30,7 +33,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         FRONT,
         /**
          * No other cell is significantly better, but either one has better means or some runs of this cell lack a
-         * value.
+         * value or have only a lower bound.
          */
         PERHAPS,
         /** Another cell dominates this one by a significant margin. */
@@ -68,9 +71,9 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         Objective second = objectives.get(1);
         List<Point> points = new ArrayList<>();
         for (Cell cell : cells) {
-            double[] firsts = samples.values(cell, first.measure());
-            double[] seconds = samples.values(cell, second.measure());
-            if (firsts.length > 0 && seconds.length > 0) {
+            List<Observation> firsts = samples.of(cell, first.measure());
+            List<Observation> seconds = samples.of(cell, second.measure());
+            if (!firsts.isEmpty() && !seconds.isEmpty()) {
                 points.add(new Point(cell, estimate(firsts), estimate(seconds), Place.FRONT));
             }
         }
@@ -84,13 +87,16 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
             // Earlier points are at least as good in the first objective; of those, the last point on the front is best
             // in the second.
             boolean isComplete = Math.min(point.first().runs(), point.second().runs()) == samples.runs(point.cell());
-            if (isComplete && (front.isEmpty() || isBetter(second, point, front.get(front.size() - 1)))) {
+            boolean isExact = !point.first().isLowerBound() && !point.second().isLowerBound();
+            if (isComplete && isExact && (front.isEmpty() || isBetter(second, point, front.get(front.size() - 1)))) {
                 front.add(point);
                 placed.add(point);
             } else {
-                boolean isBehind = front.stream()
-                        .filter(other -> !isBetter(second, point, other))
-                        .anyMatch(other -> isDominated(objectives, point.cell(), other.cell(), samples));
+                boolean isBehind = !mayBeBetter(first, point.first())
+                        && !mayBeBetter(second, point.second())
+                        && front.stream()
+                                .filter(other -> !isBetter(second, point, other))
+                                .anyMatch(other -> isDominated(objectives, point.cell(), other.cell(), samples));
                 placed.add(new Point(
                         point.cell(), point.first(), point.second(), isBehind ? Place.BEHIND : Place.PERHAPS));
             }
@@ -107,7 +113,11 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
                         + " to choose");
             }
             for (Cell cell : cells) {
-                int present = samples.values(cell, objective.measure()).length;
+                List<Observation> values = samples.of(cell, objective.measure());
+                if (values.stream().anyMatch(Observation::isLowerBound)) {
+                    warnings.add(cell.text() + " is not on the front: " + name + " is only a lower bound");
+                }
+                int present = values.size();
                 if (samples.runs(cell) > present) {
                     warnings.add(cell.text() + " is not on the front: " + name + " has a value in " + present + " of "
                             + samples.runs(cell) + " runs");
@@ -121,6 +131,10 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         return warnings;
     }
 
+    private static boolean mayBeBetter(Objective objective, Estimate estimate) {
+        return estimate.isLowerBound() && objective.cost(1) < objective.cost(0);
+    }
+
     private static boolean isBetter(Objective second, Point point, Point other) {
         return second.cost(point.second().mean()) < second.cost(other.second().mean());
     }
@@ -131,21 +145,18 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
      */
     private static boolean isDominated(List<Objective> objectives, Cell cell, Cell other, Samples samples) {
         return objectives.stream().anyMatch(objective -> {
-            double[][] values = samples.paired(List.of(cell, other), objective.measure());
-            SummaryStatistics gain = new SummaryStatistics();
-            for (int seed = 0; seed < values[0].length; seed++) {
-                gain.addValue(objective.cost(values[0][seed]) - objective.cost(values[1][seed]));
+            List<List<Observation>> values = samples.paired(List.of(cell, other), objective.measure());
+            if (values.get(0).isEmpty()) {
+                return false;
             }
-            Double low = gain.getN() == 0 ? null : Estimate.of(gain).low();
-            return low != null && low > 0;
+            Difference difference =
+                    Difference.ofObservations(objective.measure().figure(), "", values.get(0), values.get(1));
+            return difference.isSignificant()
+                    && objective.cost(difference.other()) < objective.cost(difference.first());
         });
     }
 
-    private static Estimate estimate(double[] values) {
-        SummaryStatistics sample = new SummaryStatistics();
-        for (double value : values) {
-            sample.addValue(value);
-        }
-        return Estimate.of(sample);
+    private static Estimate estimate(List<Observation> values) {
+        return MetricSample.of(values).estimate(Metric.Unit.NUMBER);
     }
 }

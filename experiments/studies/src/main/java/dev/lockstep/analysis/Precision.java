@@ -5,6 +5,8 @@ import dev.lockstep.data.NumberText;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellStopping;
+import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -13,9 +15,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stopping rule that runs seeds in each cell until the mean of a metric reaches a target precision or the seeds are
@@ -90,7 +92,7 @@ public final class Precision implements CellStopping {
 
     @Override
     public boolean isEnough(SweepRun run) {
-        OptionalDouble value = run.result().held() ? measure.value(run.result()) : OptionalDouble.empty();
+        Observation value = run.result().held() ? Observation.allOf(run).get(measure.figure()) : null;
         return cells.get(run.cell().index()).addAndTest(value);
     }
 
@@ -122,6 +124,7 @@ public final class Precision implements CellStopping {
 
         private final Cell cell;
         private final SequentialInterval interval;
+        private final MetricSample sample = new MetricSample();
         private int runs;
         private boolean isReached;
 
@@ -131,19 +134,30 @@ public final class Precision implements CellStopping {
         }
 
         /**
-         * Records a run and returns whether the cell can stop. A cell that never reports the metric stops after the
+         * Records a run and returns whether the cell can stop. A cell that never reports the metric, or has a lower bound, stops after the
          * minimum sample size.
          */
-        private boolean addAndTest(OptionalDouble value) {
+        private boolean addAndTest(@Nullable Observation value) {
             runs++;
-            isReached = (value.isPresent() && interval.addAndTest(value.getAsDouble()))
-                    || (runs == seeds && interval.isNarrow());
-            return isReached || (runs >= SequentialInterval.MIN_SAMPLE_SIZE && interval.count() == 0);
+            if (value != null) {
+                sample.add(value);
+            }
+            boolean isNarrow =
+                    (value != null && interval.addAndTest(value.value())) || (runs == seeds && interval.isNarrow());
+            isReached = isNarrow && !sample.isLowerBound() && sample.unreliable() == null;
+            return isReached
+                    || (runs >= SequentialInterval.MIN_SAMPLE_SIZE && (interval.count() == 0 || sample.isLowerBound()));
         }
 
         private String text() {
+            String subject = cell.text() + " with " + runs + " seeds: ";
+            if (sample.isLowerBound()) {
+                return subject + "the mean is only a lower bound";
+            } else if (sample.unreliable() != null) {
+                return subject + "the interval is unreliable";
+            }
             double width = interval.width();
-            return cell.text() + " with " + runs + " seeds: "
+            return subject
                     + (Double.isInfinite(width)
                             ? "no interval"
                             : "±"

@@ -1,6 +1,9 @@
 package dev.lockstep.analysis;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.sweep.Observation;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.commons.math3.distribution.BinomialDistribution;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
@@ -13,12 +16,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param share the quantile level; 0.5 is the median
  * @param value the sample quantile
- * @param interval the 95% confidence interval; null if there are fewer runs than {@link #runsNeeded}
+ * @param interval the 95% confidence interval; null if there are fewer runs than {@link #runsNeeded}, or it depends on a lower bound
+ * @param lowerBound whether the true quantile may be higher, because the values of some runs are only lower bounds
  */
 public record QuantileEstimate(
-        double share, double value, @Nullable Interval interval) {
+        double share, double value, @Nullable Interval interval, boolean lowerBound) {
 
     private static final double ONE_SIDED_LEVEL = 0.975;
+
+    @Internal
+    public QuantileEstimate {}
+
+    /** Creates an estimate that is not a lower bound. */
+    public QuantileEstimate(double share, double value, @Nullable Interval interval) {
+        this(share, value, interval, false);
+    }
+
+    /** Estimates a quantile from a non-empty sample that may include lower bounds. */
+    static QuantileEstimate of(List<Observation> sample, double share) {
+        QuantileEstimate lowest = of(Samples.numbers(sample), share);
+        QuantileEstimate highest =
+                of(sample.stream().mapToDouble(Observation::highestPossible).toArray(), share);
+        return lowest.equals(highest)
+                ? lowest
+                : new QuantileEstimate(share, lowest.value, null, highest.value > lowest.value);
+    }
 
     /** Estimates a quantile from a non-empty sample. */
     static QuantileEstimate of(double[] values, double share) {

@@ -1,77 +1,74 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * The values of selected metrics by cell and seed. Runs in which a check failed are excluded, because they ended early.
  */
 final class Samples {
 
+    private record Key(int cell, String metric) {}
+
     private final List<ThresholdMeasure> measures;
-    /** Indexed by cell, then seed. Each array has one value per metric, with NaN for a missing value. */
-    private final List<Map<Long, double[]>> cells = new ArrayList<>();
+    private final Map<Key, Map<Long, Observation>> observations = new HashMap<>();
+    private final int[] runs;
 
     Samples(SweepPlan plan, List<ThresholdMeasure> measures) {
         this.measures = List.copyOf(measures);
-        plan.cells().forEach(cell -> cells.add(new LinkedHashMap<>()));
+        this.runs = new int[plan.cells().size()];
     }
 
     void add(SweepRun run) {
-        if (run.result().held()) {
-            cells.get(run.cell().index())
-                    .put(
-                            run.result().seed(),
-                            measures.stream()
-                                    .mapToDouble(measure ->
-                                            measure.value(run.result()).orElse(Double.NaN))
-                                    .toArray());
+        if (!run.result().held()) {
+            return;
+        }
+        runs[run.cell().index()]++;
+        Map<String, Observation> all = Observation.allOf(run);
+        for (ThresholdMeasure measure : measures) {
+            Observation observation = all.get(measure.figure());
+            if (observation != null) {
+                bySeed(run.cell(), measure).put(run.result().seed(), observation);
+            }
         }
     }
 
     /** Returns the values of a metric in a cell, in seed order. */
-    double[] values(Cell cell, ThresholdMeasure measure) {
-        int column = measures.indexOf(measure);
-        return cells.get(cell.index()).values().stream()
-                .mapToDouble(run -> run[column])
-                .filter(value -> !Double.isNaN(value))
-                .toArray();
+    List<Observation> of(Cell cell, ThresholdMeasure measure) {
+        return List.copyOf(bySeed(cell, measure).values());
     }
 
-    /** Returns one array of values per cell, restricted to the seeds for which all given cells have the metric. */
-    double[][] paired(List<Cell> requested, ThresholdMeasure measure) {
-        int column = measures.indexOf(measure);
-        double[][] values = new double[requested.size()][];
-        List<Long> shared = cells.get(requested.get(0).index()).keySet().stream()
-                .filter(seed -> requested.stream().allMatch(cell -> hasValue(cell, seed, column)))
+    /** Returns one list of values per cell, restricted to the seeds for which all given cells have the metric. */
+    List<List<Observation>> paired(List<Cell> cells, ThresholdMeasure measure) {
+        List<Long> shared = new ArrayList<>(bySeed(cells.get(0), measure).keySet());
+        cells.forEach(cell -> shared.retainAll(bySeed(cell, measure).keySet()));
+        return cells.stream()
+                .map(cell -> bySeed(cell, measure))
+                .map(values -> shared.stream()
+                        .map(seed -> Objects.requireNonNull(values.get(seed)))
+                        .toList())
                 .toList();
-        Arrays.setAll(
-                values,
-                cell -> shared.stream()
-                        .mapToDouble(seed -> value(requested.get(cell), seed, column))
-                        .toArray());
-        return values;
     }
 
-    private boolean hasValue(Cell cell, long seed, int column) {
-        return !Double.isNaN(value(cell, seed, column));
+    static double[] numbers(List<Observation> sample) {
+        return sample.stream().mapToDouble(Observation::value).toArray();
     }
 
-    private double value(Cell cell, long seed, int column) {
-        double @Nullable [] run = cells.get(cell.index()).get(seed);
-        return run == null ? Double.NaN : run[column];
+    private Map<Long, Observation> bySeed(Cell cell, ThresholdMeasure measure) {
+        return observations.computeIfAbsent(new Key(cell.index(), measure.figure()), unseen -> new LinkedHashMap<>());
     }
 
     /** Returns the number of runs of a cell in which no check failed. */
     int runs(Cell cell) {
-        return cells.get(cell.index()).size();
+        return runs[cell.index()];
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.comparison.ControlComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -107,7 +108,9 @@ public final class SweepAnalysis implements SweepSink {
         List<Map<String, String>> parameters =
                 plan.cells().stream().map(Cell::parameters).toList();
         for (ThresholdMeasure measure : measures) {
-            double[][] values = samples.paired(plan.cells(), measure);
+            double[][] values = samples.paired(plan.cells(), measure).stream()
+                    .map(Samples::numbers)
+                    .toArray(double[][]::new);
             if (values[0].length > 1) {
                 new VarianceAnalysis(plan.varying(), parameters, values)
                         .decompose(measure.name())
@@ -131,12 +134,14 @@ public final class SweepAnalysis implements SweepSink {
         if (needsCellEstimates()) {
             for (ThresholdMeasure measure : measures) {
                 for (Cell cell : plan.cells()) {
-                    double[] values = samples.values(cell, measure);
-                    if (values.length > 0) {
+                    List<Observation> values = samples.of(cell, measure);
+                    if (!values.isEmpty()) {
                         all.add(new CellEstimates(
                                 cell,
                                 measure.name(),
-                                questions.isBootstrap() ? Bootstrap.ofMean(values) : null,
+                                questions.isBootstrap() && values.stream().noneMatch(Observation::isLowerBound)
+                                        ? Bootstrap.ofMean(Samples.numbers(values))
+                                        : null,
                                 questions.quantiles().stream()
                                         .map(level -> QuantileEstimate.of(values, level))
                                         .toList()));

@@ -1,5 +1,6 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Estimate.Bound;
@@ -72,8 +73,10 @@ final class PairedSample {
         double mean = exact.getMean();
         double deviation = exact.getStandardDeviation();
         Estimate estimate = marked(Estimate.of(exact));
-        Estimate ofFirst = first.estimate(Metric.Unit.NUMBER);
-        Estimate ofOther = other.estimate(Metric.Unit.NUMBER);
+        Metric.Unit unit =
+                MetricRegistry.common().find(measure).map(Metric::unit).orElse(Metric.Unit.NUMBER);
+        Estimate ofFirst = first.estimate(unit);
+        Estimate ofOther = other.estimate(unit);
         boolean isBound = estimate.bound() != null;
         Difference difference = new Difference(
                 measure,

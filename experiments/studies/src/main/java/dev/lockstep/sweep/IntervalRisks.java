@@ -10,6 +10,8 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -39,7 +41,7 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         List<String> causes = new ArrayList<>();
         if (result.measures().getOrDefault("elections", 0).doubleValue() > 0 && spansRegions(scenario)) {
             causes.add(LEADER_LATENCY);
-            if (scenario.workload() instanceof ClosedLoop) {
+            if (hasClosedLoop(scenario.workload())) {
                 causes.add(LEADER_THROUGHPUT);
             }
         }
@@ -49,6 +51,12 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
                 window == null
                         ? cliffs(result.latency(), result.latencyHistogram())
                         : cliffs(window.requests().latency(), window.requests().latencyHistogram()));
+    }
+
+    private static boolean hasClosedLoop(Workload workload) {
+        return workload instanceof ClosedLoop
+                || (workload instanceof Phases phases
+                        && phases.phases().stream().anyMatch(IntervalRisks::hasClosedLoop));
     }
 
     private static boolean spansRegions(Scenario scenario) {

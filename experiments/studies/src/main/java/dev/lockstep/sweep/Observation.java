@@ -21,6 +21,11 @@ public record Observation(double value, boolean isLowerBound, double cliff, bool
         return new Observation(value.doubleValue(), value instanceof LowerBound, 0, false);
     }
 
+    /** Returns the value, or a huge one for a lower bound. An order statistic that this changes is a lower bound too. */
+    public double highestPossible() {
+        return isLowerBound ? Float.MAX_VALUE : value;
+    }
+
     /** Returns the metrics of a run by name, in the order of {@link RunFigures}. */
     public static Map<String, Observation> allOf(Scenario scenario, RunResult result) {
         return IntervalRisks.of(scenario, result).observations(RunFigures.of(result));

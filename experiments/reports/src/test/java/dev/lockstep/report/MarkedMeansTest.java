@@ -1,0 +1,94 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.comparison.Difference;
+import dev.lockstep.comparison.StoredComparison;
+import dev.lockstep.experiment.Experiment;
+import dev.lockstep.experiment.ExperimentResult;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.page.Chart;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Estimate;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Lower bounds and unreliable intervals, from the runs to reports and stored files. */
+class MarkedMeansTest {
+    private static final String LOAD = "nodes: 4\nduration: 5s\nworkload: {openLoop: {rate: 100}}\n";
+    private static final String NO_QUORUM = "faults: [{crash: {node: [0, 1, 2], at: 2s}}]";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aLowerBoundReachesTablesFilesAndStoredComparisons() {
+        ExperimentResult result = save("other", NO_QUORUM);
+        assertThat(result.estimate(Metrics.LATENCY_P99).isLowerBound()).isTrue();
+        assertThat(result.estimate(Metrics.LATENCY_P99).high()).isNull();
+        assertThat(result.toString()).contains("above 2,").doesNotContain("wholeRun");
+        assertThat(directory.resolve("other/cells.csv")).content().containsPattern("latencyP99Millis,.*,LOWER,\n");
+        assertThat(storedDifference().difference().isLowerBound()).isTrue();
+    }
+
+    @Test
+    void rareLossMakesTheTailUnreliable() {
+        ExperimentResult result = save("other", "network: {loss: 0.003}");
+        assertThat(result.toString()).contains("(unreliable)", "unreliable: a few more");
+        assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.CLIFF);
+    }
+
+    @Test
+    void anElectedLeaderAcrossRegionsMakesLatencyUnreliable() {
+        save("other", "network: {topology: {regions: {names: [us-east-1, us-west-2]}}}");
+        assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.LEADER_REGION);
+    }
+
+    @Test
+    void healthyClustersDifferSignificantlyAndHaveErrorBars() {
+        ExperimentResult result = Experiment.of(raft(""))
+                .compareWith("pbft", Scenario.fromYaml("protocol: pbft\n" + LOAD))
+                .measure(Metrics.LATENCY_P50, Metrics.LATENCY_P99)
+                .seeds(1, 5)
+                .run();
+        assertThat(result.comparison().differences()).hasSize(2).allMatch(Difference::isSignificant);
+        Chart chart = (Chart) new ArmCharts(result.comparison(), new MetricLabels(MetricRegistry.common()))
+                .charts()
+                .get(1);
+        assertThat(chart.series().get(0).points()).allMatch(bar -> bar.low() < bar.x() && bar.x() < bar.high());
+    }
+
+    @Test
+    void trialsMarkOnlyTheStatisticsThatDependOnALowerBound() {
+        TrialsReport report = TrialsReport.of(
+                null, List.of(Runner.run(raft(""), 1), Runner.run(raft(NO_QUORUM), 2)), new TreeMap<>());
+        assertThat(report.measures().get("latencyP99Millis").lowerBounds())
+                .contains("mean", "p50", "max")
+                .doesNotContain("min");
+        assertThat(report.table(report.byImportance()).toString()).containsPattern("latencyP99Millis +above");
+    }
+
+    private Difference storedDifference() {
+        save("healthy", "");
+        return new StoredComparison(directory.resolve("healthy"), directory.resolve("other"))
+                .compare(List.of("latency.p99"))
+                .differences()
+                .get(0);
+    }
+
+    private ExperimentResult save(String name, String settings) {
+        return Experiment.of(raft(settings))
+                .seeds(1, 3)
+                .saveTo(directory.resolve(name))
+                .run();
+    }
+
+    private static Scenario raft(String settings) {
+        return Scenario.fromYaml("protocol: raft\n" + LOAD + settings);
+    }
+}
