@@ -66,6 +66,7 @@ final class MetricTables {
     /** Returns a metric's definition without its statistic, phase or kind of request. Metrics for which it is equal share a row. */
     private static String familyDefinition(Metric metric) {
         return metric.definition()
+                .replaceFirst("^Like \\S+ for the whole run", "The metric without the prefix, for the whole run")
                 .replaceFirst("the phase \".*\"", "the named phase")
                 .replaceFirst("^Availability of \\S+ requests", "Availability of the named kind of request")
                 .replaceFirst(

@@ -131,8 +131,17 @@ public final class RunAhead {
      * @throws Aborted if an observer throws
      */
     public void settle() {
+        // the partitions are past these events, so an observer that acts on them needs a sequential run
+        setRunningAhead(true);
         run(1, List.of(this::deliverWaiting));
+        setRunningAhead(false);
         verifiedNanos = dispatchedNanos;
+    }
+
+    private void setRunningAhead(boolean isAhead) {
+        if (loop instanceof Partitions partitions) {
+            partitions.setRunningAhead(isAhead);
+        }
     }
 
     private void advance(Partitions partitions, long untilNanos, BooleanSupplier areIndependent) {

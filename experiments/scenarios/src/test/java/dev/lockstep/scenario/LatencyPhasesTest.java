@@ -127,10 +127,11 @@ class LatencyPhasesTest {
         List<PhaseLatency> phases = result.phases();
         assertThat(phases.stream().mapToDouble(PhaseLatency::share).sum()).isCloseTo(1, within(1e-9));
         // all writes pass through the log
-        assertThat(phases.get(0).operations()).isEqualTo(result.operations().succeeded());
+        assertThat(phases.get(0).operations())
+                .isEqualTo(result.window().requests().operations().succeeded());
         assertThat(phases.stream().mapToDouble(PhaseLatency::meanMillis).sum())
                 .isCloseTo(
-                        result.latency().meanMillis(),
+                        result.window().requests().latency().meanMillis(),
                         within(0.001 * result.latency().meanMillis()));
     }
 
@@ -143,7 +144,7 @@ class LatencyPhasesTest {
                 1);
         assertThat(result.phases().get(0).operations())
                 .isPositive()
-                .isLessThan(result.operations().succeeded());
+                .isLessThan(result.window().requests().operations().succeeded());
         assertThat(phases(QUIET, 1, "workload.openLoop.operations.readShare=1")).isEmpty();
     }
 
@@ -162,6 +163,8 @@ class LatencyPhasesTest {
                         .bind(),
                 1);
         result.phases().forEach(phase -> followed.add(phase.operations()));
-        assertThat(followed).hasSize(6).containsOnly(result.operations().succeeded());
+        assertThat(followed)
+                .hasSize(6)
+                .containsOnly(result.window().requests().operations().succeeded());
     }
 }

@@ -33,8 +33,10 @@ class StoppingTest {
     void aStoppedRunHasAResultForTheTimeSoFar(String division, boolean runsAhead) {
         Run run = endless(division, runsAhead);
         int[] polls = {0};
+        // a run also polls where it pauses for the measurement window, and in parallel after each round
+        int lastPoll = runsAhead || division.endsWith("2") ? 8 : 4;
 
-        RunResult result = run.execute(run.stoppingWhen(() -> ++polls[0] >= (division.endsWith("2") ? 8 : 2)));
+        RunResult result = run.execute(run.stoppingWhen(() -> ++polls[0] >= lastPoll));
 
         assertThat(result.stopped()).isEqualTo("STOPPED");
         assertPassed(result);
