@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -109,6 +110,12 @@ class OutageBoundariesTest {
         assertThat(metric(result, "availability")).isCloseTo(0.5, within(0.06));
         assertThat(metric(result, "downtimeSeconds")).isCloseTo(1, within(0.05));
         assertThat(result.lowerBounds()).contains("longestDowntimeSeconds").doesNotContain("downtimeSeconds");
+    }
+
+    @Test
+    void aHarmlessFaultThatEndsBeforeTheWindowIsNoted() {
+        RunResult result = run(LED + "faults=[pause: {node: 2, at: 1.1s, lasts: 300ms}]", 1);
+        assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.FAULT_OUTSIDE_WINDOW);
     }
 
     private static RunResult run(String assignments, long seed) {

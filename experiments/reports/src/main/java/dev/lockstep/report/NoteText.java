@@ -78,7 +78,7 @@ public final class NoteText {
                 "the start-up took more than half of the load" + runs + " (" + upTo + value
                         + " s), so the window is short; use a longer run";
             case FAULT_OUTSIDE_WINDOW ->
-                upTo + ReportNumbers.counted(count, "fault") + " began outside the scenario's window" + runs
+                upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
                         + ", so latency and throughput may omit the impact";
             case CROSSED_LIMIT -> CrossedLimit.valueOf(subject).note(runs);
             case RETRY_STORM ->

@@ -71,7 +71,7 @@ class NoteReportTest {
                 CRASH + "protocol: pbft, options: {clients: {retryTimeout: 200ms}} | ''",
                 "protocol: raft, duration: 5s, " + SLOW + " | LONG_STARTUP",
                 "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW + " | TOO_SHORT",
-                "protocol: raft, duration: 9s, faults: [crash: {node: 0, at: 1100ms}], " + SLOW
+                "protocol: raft, duration: 9s, faults: [pause: {node: [0, 1, 2], at: 1100ms, lasts: 1s}], " + SLOW
                         + " | STARTUP_IN_WINDOW",
                 "protocol: raft, duration: 6s, window: {until: 4s}, faults: [crash: {node: follower, at: 5s}] | FAULT_OUTSIDE_WINDOW",
                 CRASH + "protocol: pbft, options: {viewChangeTimeout: 20s} | UNSERVED OPEN_OUTAGE",

@@ -51,7 +51,8 @@ class RunReportTest {
     void aRunThatIsStoppedEarlyHasSteadyPercentiles() {
         Run run = Runner.prepare(Scenario.fromYaml("{protocol: gossip, duration: 1h}"), 1);
 
-        RunResult result = run.execute(run.stoppingWhen(() -> run.observedSimulation().events() > 10_000));
+        RunResult result =
+                run.execute(run.stoppingWhen(() -> run.observedSimulation().events() > 10_000));
 
         assertThat(result.steadyLatency().latency()).isEqualTo(result.latency());
     }

@@ -319,7 +319,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     private long warmUpEndNanos() {
         return SteadyState.of(series, SteadyLatency.CONFIDENCE)
-                .map(steady -> Math.min(steady.warmUpEndNanos(), bounds.firstDisturbanceNanos()))
+                .map(steady -> Math.min(steady.warmUpEndNanos(), bounds.warmUpLimitNanos()))
                 .orElse(0L);
     }
 

@@ -53,7 +53,7 @@ final class CaveatCollector {
         }
         if (!window.wholeRun()) {
             startup(window, result.measures).ifPresent(result.caveats::add);
-            faultsOutside(result.faults).ifPresent(result.caveats::add);
+            faultsOutside(window, result.faults).ifPresent(result.caveats::add);
         }
         retryTimeout().ifPresent(result.caveats::add);
         if (!elections.isEmpty() && scenario.network().topology() instanceof Topology.Regions regions) {
@@ -84,18 +84,19 @@ final class CaveatCollector {
                 : Optional.empty();
     }
 
-    private Optional<RunNote> faultsOutside(List<FaultWindow> faults) {
-        MeasurementWindow set = scenario.window();
-        if (set == null) {
-            return Optional.empty();
-        }
+    private Optional<RunNote> faultsOutside(WindowResult window, List<FaultWindow> faults) {
+        MeasurementWindow set = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
         double from = seconds(Objects.requireNonNullElse(set.from(), Duration.ZERO));
-        double until = seconds(Objects.requireNonNullElse(set.until(), scenario.duration()));
+        Duration end = set.until();
+        double until = end == null ? Double.POSITIVE_INFINITY : seconds(end);
         double loadStart = seconds(scenario.workload().start());
         long outside = FaultWindow.effective(faults).stream()
-                .filter(fault -> fault.fromSeconds() < from || fault.fromSeconds() >= until)
                 // one that lasts from before the load into the window is a condition of the run
-                .filter(fault -> fault.fromSeconds() > loadStart || fault.untilSeconds() <= from)
+                .filter(fault -> (fault.fromSeconds() < from
+                                && (fault.fromSeconds() > loadStart || fault.untilSeconds() <= from))
+                        || fault.fromSeconds() >= until
+                        // a harmless fault under load does not open the window
+                        || (fault.untilSeconds() > loadStart && fault.untilSeconds() < window.fromSeconds()))
                 .count();
         return outside == 0
                 ? Optional.empty()
