@@ -202,6 +202,12 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
             return notes;
         }
 
+        /** Returns a number for each node, which is equal for the nodes of one region. */
+        @Internal
+        public int[] regionNumbers(Cluster cluster) {
+            return RegionNumbers.of(this, cluster, cluster.size(), matrix()::indexOf);
+        }
+
         /** Returns the region in which a node is placed. */
         public String regionOf(int node, Cluster cluster) {
             String placed = placement.get(node);

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The client of a dissemination protocol. It publishes each write as an item to a random node and retries with a new
- * random node periodically. The operation succeeds when a node acknowledges the item; how far the item spreads is
+ * The client of a dissemination protocol. It publishes each write as an item to a random node, in its own region if
+ * possible, and retries periodically with a random node of any region.
+ * The operation succeeds when a node acknowledges the item; how far the item spreads is
  * measured from delivery events.
  *
  * <p>Read-only operations fail, because the nodes only forward items and have no readable state.
@@ -165,7 +166,11 @@ public final class PublishingClient implements Node {
     }
 
     private void sendToRandomNode(NodeContext context, Publish publish, long invokedNanos) {
-        pending.put(publish.item(), new Pending(publish, invokedNanos, context.monotonicNanos()));
-        context.send((int) Draws.below(context.draw(Draw.NODE), cluster.replicas()), publish);
+        boolean isRetry =
+                pending.put(publish.item(), new Pending(publish, invokedNanos, context.monotonicNanos())) != null;
+        List<Integer> local =
+                isRetry ? List.of() : cluster.places().localReplicas().of(context.id());
+        int choice = (int) Draws.below(context.draw(Draw.NODE), local.isEmpty() ? cluster.replicas() : local.size());
+        context.send(local.isEmpty() ? choice : local.get(choice), publish);
     }
 }

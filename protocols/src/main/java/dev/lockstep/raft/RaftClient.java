@@ -73,16 +73,23 @@ final class RaftClient implements Node {
         id = context.id();
         servers = cluster.replicas();
         readMode = options.reads().mode();
-        member = options.requests().forwarding() ? options.endpoint(id - servers, servers) : NOBODY;
+        member = options.requests().forwarding() ? homeServer(options, cluster, id, id - servers) : NOBODY;
         int minimumWindow = RequestWindow.minimum(context, cluster);
         commands = channel(member, minimumWindow, RaftTimer.RETRY, new Commands());
-        int home = member == NOBODY && readMode.isAtAnyServer() ? options.endpoint(id, servers) : member;
+        int home = member == NOBODY && readMode.isAtAnyServer() ? homeServer(options, cluster, id, id) : member;
         reads = channel(home, minimumWindow, RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
         }
         administration = new AdministrativeRequests(options, servers);
         sessions = options.sessions();
+    }
+
+    /** Returns an endpoint in the client's region, or the nth of all if there is none. */
+    private static int homeServer(RaftOptions options, Cluster cluster, int client, int n) {
+        return cluster.places()
+                .localReplicas()
+                .homeOf(client, options::isEndpoint, options.endpoint(n, cluster.replicas()));
     }
 
     private ClientChannel channel(

@@ -11,7 +11,8 @@ import java.util.List;
  *     forwards each write once to the leader it knows, obtains read indexes one at a time, and responds from its own
  *     state machine
  * @param members with forwarding, the members that clients use, or empty for all. Client i is attached to element i
- *     modulo the size of the list, and uses the other members only while that one does not respond
+ *     modulo the size of the list, or to a member in its own region if there is one.
+ *     It uses the other members only while that one does not respond
  * @param timeout with forwarding, how long a member waits for a request to complete; the outcome of the operation is
  *     then unknown. Must be positive with forwarding, and zero without
  * @param maxUncommitted the number of uncommitted requests at which a leader rejects further ones; zero means no limit

@@ -72,6 +72,10 @@ public enum RuntimeFeature {
     ADAPTED_DEFAULT_LOAD(5),
     /** The links of the etcd presets have a congestion window. */
     ETCD_CONGESTION_CONTROL(5),
+    /** The clients of the gossip protocols, and those of Raft that attach to a server, prefer one in their own region. */
+    LOCAL_REPLICAS(6),
+    /** A workload that sets no mix of operations has only those that the protocol supports. */
+    ADAPTED_DEFAULT_MIX(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

@@ -58,6 +58,12 @@ public record Cluster(
         return new Cluster(replicas, clients, places, records, placement, kinds);
     }
 
+    /** Returns a copy with other locations. */
+    @Internal
+    public Cluster withPlaces(Places other) {
+        return new Cluster(replicas, clients, other, initialRecords, placement, kinds);
+    }
+
     /** Returns a copy whose replicas are of these kinds. */
     @Internal
     public Cluster withKinds(NodeKinds other) {

@@ -1,8 +1,10 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Internal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ public final class Places {
 
     private final int[] placeOf;
     private final int[][] nearestFirst;
+    private final IntFunction<LocalReplicas> localReplicasByGroup;
 
     /** Built on first use, because most protocols never ask for it. Threads may race to build equal copies. */
     private @Nullable Membership membership;
@@ -44,6 +47,13 @@ public final class Places {
         this.placeOf = placeOf;
         this.nearestFirst = new int[distances.length][];
         Arrays.setAll(nearestFirst, place -> byDistance(place, distances[place]));
+        this.localReplicasByGroup = group -> LocalReplicas.NONE;
+    }
+
+    private Places(Places places, IntFunction<LocalReplicas> localReplicasByGroup) {
+        this.placeOf = places.placeOf;
+        this.nearestFirst = places.nearestFirst;
+        this.localReplicasByGroup = localReplicasByGroup;
     }
 
     /**
@@ -68,6 +78,24 @@ public final class Places {
             }
         }
         return new Places(placeOf.clone(), distances);
+    }
+
+    /** Returns a copy that also locates the clients of each group. That does not affect equality. */
+    @Internal
+    public Places withLocalReplicas(IntFunction<LocalReplicas> byGroup) {
+        return new Places(this, byGroup);
+    }
+
+    /** Returns the layout that one group sees: a single place, and the local replicas of its own clients. */
+    @Internal
+    public Places ofGroup(int group) {
+        return ONE.withLocalReplicas(only -> localReplicasByGroup.apply(group));
+    }
+
+    /** Returns the replicas that the clients of a single group should prefer. */
+    @Internal
+    public LocalReplicas localReplicas() {
+        return localReplicasByGroup.apply(0);
     }
 
     /** Returns the number of places. */

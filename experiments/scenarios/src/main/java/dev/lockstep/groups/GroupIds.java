@@ -52,7 +52,8 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
 
     /** Returns the cluster of a group, with its partition of the initial records. */
     Cluster one(int group) {
-        return one.withInitialRecords(all.initialRecords().ofGroup(group, groups));
+        return one.withInitialRecords(all.initialRecords().ofGroup(group, groups))
+                .withPlaces(all.places().ofGroup(group));
     }
 
     /** Returns the group of a global node id. */

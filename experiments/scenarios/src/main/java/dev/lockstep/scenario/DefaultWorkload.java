@@ -109,6 +109,10 @@ public final class DefaultWorkload {
     public static Optional<String> differenceAmong(List<Scenario> scenarios) {
         boolean isAdapted = scenarios.stream()
                 .anyMatch(scenario -> isUsedBy(scenario) && !scenario.workload().equals(USUAL));
+        if (!isAdapted && DefaultMix.differsAmong(scenarios)) {
+            return Optional.of(
+                    "these protocols run different kinds of operations; set the workload's operations to compare them under the same load");
+        }
         return isAdapted
                         && scenarios.stream().map(Scenario::workload).distinct().count() > 1
                 ? Optional.of(

@@ -559,11 +559,15 @@ public record Scenario(
             return Deployment.of(
                     protocol,
                     options,
-                    new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords())
+                    new Cluster(
+                                    nodes,
+                                    clients,
+                                    ClientRegions.addTo(network.topology().places(cluster), this),
+                                    cluster.initialRecords())
                             .withKinds(cluster.kinds()));
         }
         // a deployment would report an uneven division as an error in the options
-        GroupIds ids = GroupIds.of(groups, cluster);
+        GroupIds ids = GroupIds.of(groups, cluster.withPlaces(ClientRegions.addTo(Places.ONE, this)));
         return Deployment.of(new GroupedProtocol<>(Protocols.named(protocol), groups), options, ids.all());
     }
 

@@ -423,7 +423,11 @@ public final class ScenarioBuilder {
                                 clients,
                                 groups,
                                 Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST))
-                        : workload,
+                        : DefaultMix.applyTo(
+                                workload,
+                                Protocols.named(protocol),
+                                options,
+                                Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST)),
                 administration,
                 randomAdministration,
                 faults,

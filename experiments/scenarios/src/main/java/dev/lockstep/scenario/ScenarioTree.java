@@ -415,6 +415,7 @@ public final class ScenarioTree {
         if (file != null) {
             RelativeFiles.resolve(rest, file);
         }
+        DefaultMix.fillIn(rest.path(DefaultWorkload.FIELD), protocol, options, revisionOfDefaults());
         ScenarioValidation.requireNamedNodes(rest.path("faultModel"));
         Scenario bound = FaultExpansion.bindOver(base, rest);
         Scenario complete = bound.toBuilder()

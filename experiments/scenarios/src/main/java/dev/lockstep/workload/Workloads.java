@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.data.RecordCopy;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,6 +14,9 @@ import java.util.List;
  * }</pre>
  */
 public final class Workloads {
+
+    /** The mix of a loop whose author has chosen none. Only its identity tells it from an equal mix that was chosen. */
+    private static final OperationMix UNSET_MIX = OperationMix.defaults();
 
     private Workloads() {}
 
@@ -45,7 +49,8 @@ public final class Workloads {
 
     /** Returns a closed loop in which each client keeps {@code outstanding} operations in flight. */
     public static ClosedLoop closedLoop(int outstanding) {
-        return RecordCopy.with(ClosedLoop.defaults(), "outstanding", outstanding);
+        return RecordCopy.with(ClosedLoop.defaults(), "outstanding", outstanding)
+                .withOperations(UNSET_MIX);
     }
 
     /** Returns a workload that replays recorded operations, in the format of {@link Trace#csv}. */
@@ -93,8 +98,26 @@ public final class Workloads {
         return mix;
     }
 
+    /** Gives a mix to those loops of a workload that this class has created and that have not been given one. */
+    @Internal
+    @SuppressWarnings("ReferenceEquality")
+    public static Workload withDefaultMix(Workload workload, OperationMix mix) {
+        if (workload instanceof OpenLoop open && open.operations() == UNSET_MIX) {
+            return open.withOperations(mix);
+        } else if (workload instanceof ClosedLoop closed && closed.operations() == UNSET_MIX) {
+            return closed.withOperations(mix);
+        } else if (workload instanceof Phases phases) {
+            return new Phases(phases.phases().stream()
+                    .map(phase -> withDefaultMix(phase, mix))
+                    .toList());
+        } else if (workload instanceof Renewals renewals && renewals.load() != null) {
+            return renewals.withLoad(withDefaultMix(renewals.load(), mix));
+        }
+        return workload;
+    }
+
     private static OpenLoop openLoop(Rate rate) {
-        return RecordCopy.with(OpenLoop.defaults(), "rate", rate);
+        return RecordCopy.with(OpenLoop.defaults(), "rate", rate).withOperations(UNSET_MIX);
     }
 
     private static OperationMix on(Keys keys) {

@@ -3,6 +3,8 @@ package dev.lockstep.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,10 +65,44 @@ class DefaultWorkloadTest {
         ScenarioTree tree = ScenarioTree.parse("{protocol: rumor, nodes: 1000}");
 
         assertThat(List.of(
-                        tree.with(List.of("workload.openLoop.rate=1000")).bind(),
+                        tree.with(List.of("workload.openLoop.rate=1000", "workload.openLoop.operations.readShare=0.5"))
+                                .bind(),
+                        tree.with(List.of("workload.openLoop.rate=1000", "runtimeRevision=5"))
+                                .bind(),
+                        tree.with(List.of("workload.openLoop.rate=1000"))
+                                .asOfRelease(5)
+                                .bind(),
+                        Scenario.builder("rumor")
+                                .workload(Workloads.openLoop(1_000))
+                                .runtimeRevision(5)
+                                .build(),
+                        Scenario.builder("rumor")
+                                .workload(Workloads.openLoop(1_000).withOperations(OperationMix.defaults()))
+                                .build(),
                         ScenarioTree.ofStored(tree.toJson()).bind(),
                         tree.bind().toBuilder().workload(OpenLoop.defaults()).build()))
                 .extracting(Scenario::workload)
                 .containsOnly(OpenLoop.defaults());
+    }
+
+    @Test
+    void settingOnlyTheRateKeepsTheDefaultMix() {
+        ScenarioTree tree = ScenarioTree.parse("protocol: rumor");
+        List<String> rate = List.of("workload.openLoop.rate=7");
+
+        assertThat(List.of(
+                        tree.with(rate).bind(),
+                        ScenarioTree.ofStored(tree.toJson()).with(rate).bind(),
+                        ScenarioTree.of(tree.bind()).with(rate).bind(),
+                        Scenario.builder("rumor")
+                                .workload(Workloads.openLoop(7))
+                                .build()))
+                .extracting(Scenario::workload)
+                .containsOnly(Workloads.openLoop(7)
+                        .withOperations(OperationMix.defaults().writesOnly()));
+        assertThat(DefaultWorkload.differenceAmong(List.of(
+                        tree.with(rate).bind(),
+                        ScenarioTree.parse("protocol: raft").with(rate).bind())))
+                .isPresent();
     }
 }

@@ -19,11 +19,12 @@ import dev.lockstep.protocol.ClientEvent.Succeeded;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.LocalReplicas;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A client that sends all requests to one replica, initially replica {@code i mod replicas} for client i. A write that
+ * A client that sends all requests to one replica, initially one in its own region if there is any. A write that
  * times out is abandoned instead of retried, because it may have been applied. With failover, a timeout switches the
  * client to another replica, where it retries its reads as far as a {@link RequestWindow} allows.
  */
@@ -40,6 +41,8 @@ final class AntiEntropyClient implements Node {
     private final boolean failsOver;
     private final int minimumRetries;
     private final RequestWindow window;
+    private final LocalReplicas local;
+    private final int home;
     private int replica;
 
     /** The number of retries in the current period, which lasts one timeout. */
@@ -60,7 +63,9 @@ final class AntiEntropyClient implements Node {
         this.timeoutNanos = options.answerTimeout().toNanos();
         this.replicas = cluster.replicas();
         this.failsOver = failsOver;
-        this.replica = (context.id() - replicas) % replicas;
+        this.local = cluster.places().localReplicas();
+        this.home = local.homeOf(context.id(), any -> true, (context.id() - replicas) % replicas);
+        this.replica = home;
         this.minimumRetries = RequestWindow.minimum(context, cluster);
         this.window = new RequestWindow(minimumRetries, timeoutNanos);
     }
@@ -129,8 +134,21 @@ final class AntiEntropyClient implements Node {
      */
     private void failOver(NodeContext context) {
         boolean scatters = hasResponded && replicas > 2 && window.isLarge(pending.size());
-        replica = (replica + (scatters ? (int) context.drawBetween(Draw.FAILOVER, 1, replicas) : 1)) % replicas;
+        replica = scatters
+                ? (replica + (int) context.drawBetween(Draw.FAILOVER, 1, replicas)) % replicas
+                : nextReplica(context.id());
         hasResponded = false;
+    }
+
+    /** Makes two passes over the ids, each beginning at home: one for the local replicas, and one for the rest. */
+    private int nextReplica(int client) {
+        boolean wantsLocal = local.isLocal(client, replica);
+        int next = replica;
+        do {
+            next = (next + 1) % replicas;
+            wantsLocal ^= next == home;
+        } while (local.isLocal(client, next) != wantsLocal);
+        return next;
     }
 
     private void adjustWindow(NodeContext context, Pending ended) {

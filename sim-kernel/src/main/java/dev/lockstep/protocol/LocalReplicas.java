@@ -1,0 +1,52 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.node.Internal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/** The replicas in the region of each client of one group. Nodes are given by their ids within the group. Immutable. */
+@Internal
+public final class LocalReplicas {
+    /** The layout without regions, in which no replica is local. */
+    public static final LocalReplicas NONE = new LocalReplicas(0, new int[0]);
+
+    private final int[] regionOf;
+    private final Map<Integer, List<Integer>> replicasByRegion = new TreeMap<>();
+
+    /** The index of each client among the clients of its region. */
+    private final int[] rankOf;
+
+    /** Creates a layout from the region of each node, beginning with the replicas. */
+    public LocalReplicas(int replicas, int[] regionOf) {
+        this.regionOf = regionOf.clone();
+        this.rankOf = new int[regionOf.length];
+        for (int replica = 0; replica < replicas; replica++) {
+            replicasByRegion
+                    .computeIfAbsent(regionOf[replica], region -> new ArrayList<>())
+                    .add(replica);
+        }
+        replicasByRegion.replaceAll((region, ids) -> List.copyOf(ids));
+        Map<Integer, Integer> clients = new TreeMap<>();
+        for (int client = replicas; client < regionOf.length; client++) {
+            rankOf[client] = clients.merge(regionOf[client], 1, Integer::sum) - 1;
+        }
+    }
+
+    /** Returns the replicas in a client's region, in ascending order. */
+    public List<Integer> of(int client) {
+        return client < regionOf.length ? replicasByRegion.getOrDefault(regionOf[client], List.of()) : List.of();
+    }
+
+    public boolean isLocal(int client, int replica) {
+        return client < regionOf.length && regionOf[client] == regionOf[replica];
+    }
+
+    /** Assigns the clients of a region to its eligible replicas round-robin. Returns the fallback if it has none. */
+    public int homeOf(int client, IntPredicate isEligible, int fallback) {
+        List<Integer> eligible = of(client).stream().filter(isEligible::test).toList();
+        return eligible.isEmpty() ? fallback : eligible.get(rankOf[client] % eligible.size());
+    }
+}
