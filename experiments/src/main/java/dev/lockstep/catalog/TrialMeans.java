@@ -9,13 +9,15 @@ import java.util.List;
 record TrialMeans(List<RunResult> results) {
 
     /**
-     * Returns the mean of a metric, or NaN if any trial lacks it. Averaging only the trials that finished would bias
+     * Returns the mean of a metric, or NaN if any trial lacks it or has only a lower bound.
+     * Averaging only the trials that finished would bias
      * the result.
      */
     double mean(String measure) {
         return results.stream()
-                .mapToDouble(result ->
-                        result.measures().getOrDefault(measure, Double.NaN).doubleValue())
+                .mapToDouble(result -> result.lowerBounds().contains(measure)
+                        ? Double.NaN
+                        : result.measures().getOrDefault(measure, Double.NaN).doubleValue())
                 .average()
                 .orElse(Double.NaN);
     }

@@ -2,6 +2,8 @@ package dev.lockstep.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
@@ -9,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What never happened has no duration. */
+/** What never happened has no duration, or only a lower bound. */
 class AbsentMetricsTest {
 
     @ParameterizedTest
@@ -33,6 +35,7 @@ class AbsentMetricsTest {
         assertThat(metrics(swim + "6s"))
                 .containsEntry("crashesUndetected", 1L)
                 .doesNotContainKeys("firstDetectionMeanSeconds", "lastDetectionMaxSeconds", "lastWrongViewSeconds");
+        assertThat(run(swim + "6s").lowerBounds()).contains("firstDetectionMeanSeconds", "lastDetectionMaxSeconds");
         long justDetectedMillis = 5_001
                 + (long) (1_000
                         * complete.getOrDefault("firstDetectionMaxSeconds", 0).doubleValue());
@@ -50,7 +53,7 @@ class AbsentMetricsTest {
                 .containsEntry("crashesUndetected", 1L)
                 .doesNotContainKeys("firstDetectionMaxSeconds", "lastDetectionMaxSeconds");
         assertThat(metrics(swim + "crash: {node: 2, at: 89s}]"))
-                .containsEntry("crashesUndetected", 1L)
+                .containsEntry("crashesUndetected", 0L)
                 .containsKeys("firstDetectionMaxSeconds", "lastDetectionMaxSeconds");
     }
 
@@ -70,7 +73,13 @@ class AbsentMetricsTest {
                 .doesNotContainKey("lastDetectionMaxSeconds");
     }
 
+    /** Returns the metrics whose value is known. */
     private static Map<String, Number> metrics(String fields) {
-        return Runner.run(Scenario.fromYaml("{clients: 0, " + fields + "}"), 1).measures();
+        RunResult result = run(fields);
+        return Maps.filterKeys(result.measures(), name -> !result.lowerBounds().contains(name));
+    }
+
+    private static RunResult run(String fields) {
+        return Runner.run(Scenario.fromYaml("{clients: 0, " + fields + "}"), 1);
     }
 }

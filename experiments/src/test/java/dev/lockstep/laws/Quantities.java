@@ -4,6 +4,8 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Longs;
 import dev.lockstep.gossip.broadcast.BroadcastEvent;
+import dev.lockstep.gossip.broadcast.BroadcastOptions;
+import dev.lockstep.gossip.broadcast.BroadcastProtocol;
 import dev.lockstep.gossip.rumor.RumorEvent;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
@@ -291,7 +293,28 @@ final class Quantities implements ToDoubleFunction<String> {
                         .count());
     }
 
+    /** Averages leave out the items that are outside the window or still spreading. */
+    private void putCohortConditions() {
+        boolean hasDefaultWindow = run.scenario.window() == null;
+        long hotRumors =
+                run.result.measures().getOrDefault("stillInterested", 0).longValue();
+        values.put("$ifAllRumorsCount", onlyIf(hasDefaultWindow && hotRumors == 0, 1));
+        boolean allCount = run.scenario.options() instanceof BroadcastOptions options
+                && run.events(BroadcastEvent.Delivered.class)
+                        .allMatch(event -> event.nanos()
+                                        >= new BroadcastProtocol()
+                                                .readyAt(options)
+                                                .toNanos()
+                                && event.nanos()
+                                                + options.graftTimeout()
+                                                        .plus(options.keepAlive())
+                                                        .toNanos()
+                                        <= run.endNanos);
+        values.put("$ifAllBroadcastsCount", onlyIf(hasDefaultWindow && allCount, 1));
+    }
+
     private void putGossip() {
+        putCohortConditions();
         values.put(
                 "$distinctDeliveries",
                 run.events(RumorEvent.Delivered.class)

@@ -62,6 +62,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
         return protocol;
     }
 
+    /** Returns the measure of each group, or the measure itself in a run without groups. */
+    @Internal
+    public static List<Measure> partsOf(Measure measure) {
+        return measure instanceof GroupedMeasure grouped ? grouped.parts : List.of(measure);
+    }
+
     /** Returns the protocol's own node object, without its group wrapper. */
     @Internal
     public static Node unwrapped(Node node) {

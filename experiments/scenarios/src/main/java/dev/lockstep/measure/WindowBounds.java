@@ -111,7 +111,7 @@ public final class WindowBounds {
 
     /** Returns whether the window opened before the start-up had ended. */
     public boolean includesStartup() {
-        return openingNanos() < startup.readyNanos();
+        return openingNanos() < Math.max(startup.readyNanos(), protocolReadyNanos);
     }
 
     /** Returns the time until which a load must last to have a window, or NEVER if the start-up did not end. */

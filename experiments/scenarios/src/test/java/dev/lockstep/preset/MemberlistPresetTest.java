@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.gossip.swim.Gossip;
 import dev.lockstep.gossip.swim.SwimOptions;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -85,7 +86,7 @@ class MemberlistPresetTest {
                 run(EVENTS + ", settings: {PushPullInterval: 0s}").measures();
 
         assertThat(metrics.get("userEventsIncomplete").doubleValue()).isBetween(0.015, 0.079);
-        assertThat(metrics).doesNotContainKey("userEventP99Seconds");
+        assertThat(metrics.get("userEventP99Seconds")).isInstanceOf(LowerBound.class);
     }
 
     @Test

@@ -16,6 +16,23 @@ final class AntiEntropyMetrics {
                     .lowerIsBetter()
                     .absentWhen("they still differ at the end")
                     .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
+            Metric.seconds(
+                            "writeSpreadMedianSeconds",
+                            "Median time until all live replicas have a write or a newer version.")
+                    .lowerIsBetter()
+                    .absentWhen("nothing was written"),
+            Metric.seconds(
+                            "writeSpreadP99Seconds",
+                            "99th percentile of the time until all live replicas have a write or a newer version.")
+                    .lowerIsBetter()
+                    .absentWhen("nothing was written")
+                    .acrossGroups(Metric.Aggregation.MAX),
+            Metric.seconds(
+                            "writeSpreadMaxSeconds",
+                            "Longest time until all live replicas have a write or a newer version.")
+                    .lowerIsBetter()
+                    .absentWhen("nothing was written")
+                    .acrossGroups(Metric.Aggregation.MAX),
             Metric.count("writes", "Values that clients wrote.").neutral(),
             Metric.count("deletes", "Deletions by clients.").neutral(),
             Metric.count("exchanges", "Exchanges started.").neutral(),

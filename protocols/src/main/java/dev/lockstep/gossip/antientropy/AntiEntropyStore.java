@@ -106,7 +106,11 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, SizedPr
 
     @Override
     public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
-        return List.of(new ConvergenceMeasure(cluster), new ExchangeMeasure(), new DeletionMeasure(cluster));
+        return List.of(
+                new ConvergenceMeasure(cluster),
+                new ExchangeMeasure(),
+                new DeletionMeasure(cluster),
+                new WriteSpreadMeasure(cluster));
     }
 
     @Override

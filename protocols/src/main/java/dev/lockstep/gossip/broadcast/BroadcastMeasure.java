@@ -2,27 +2,32 @@ package dev.lockstep.gossip.broadcast;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.gossip.Cohort;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.SpreadMeasure;
 import java.util.BitSet;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
- * Measures the metrics of the Plumtree paper, averaged over the messages of the run: reliability (deliveries as a
+ * Measures the metrics of the Plumtree paper, averaged over a {@link Cohort} of messages: reliability (deliveries as a
  * fraction of the nodes that were up at the time of the broadcast), relative message redundancy (redundant copies per
  * necessary copy) and last delivery hop.
  */
-final class BroadcastMeasure implements Measure {
+final class BroadcastMeasure implements SpreadMeasure {
 
     private final int replicas;
+    private final long repairNanos;
     private final SortedMap<Long, Spread> messages = new TreeMap<>();
     private final int[] neighbours;
     private final boolean[] isUp;
     private int up;
-    private long redundant;
+    private LongPredicate window = startNanos -> true;
+
     private long grafts;
 
     private static final class Spread {
@@ -32,6 +37,7 @@ final class BroadcastMeasure implements Measure {
         private final BitSet reached = new BitSet();
         private int delivered;
         private int lastHops;
+        private int redundant;
         private long lastNanos;
 
         Spread(long startNanos, int liveNodes) {
@@ -39,9 +45,23 @@ final class BroadcastMeasure implements Measure {
             this.liveNodes = liveNodes;
             this.lastNanos = startNanos;
         }
+
+        /** Returns when all had delivered the message, or when it had made no progress for {@code quietNanos}. */
+        long finishNanos(long quietNanos, long endNanos) {
+            if (delivered >= liveNodes) {
+                return lastNanos;
+            }
+            return endNanos - lastNanos >= quietNanos ? lastNanos + quietNanos : UNKNOWN;
+        }
+
+        /** A message that never left its origin has no delay. */
+        boolean hasDelay() {
+            return delivered > 1 || liveNodes == 1;
+        }
     }
 
-    BroadcastMeasure(Cluster cluster) {
+    BroadcastMeasure(BroadcastOptions options, Cluster cluster) {
+        repairNanos = options.graftTimeout().plus(options.keepAlive()).toNanos();
         replicas = cluster.replicas();
         neighbours = new int[replicas];
         isUp = new boolean[replicas];
@@ -60,8 +80,11 @@ final class BroadcastMeasure implements Measure {
                 spread.lastHops = Math.max(spread.lastHops, delivered.hops());
                 spread.lastNanos = timeNanos;
             }
-        } else if (event instanceof BroadcastEvent.Redundant) {
-            redundant++;
+        } else if (event instanceof BroadcastEvent.Redundant copy) {
+            Spread spread = messages.get(copy.message());
+            if (spread != null) {
+                spread.redundant++;
+            }
         } else if (event instanceof BroadcastEvent.Grafted) {
             grafts++;
         } else if (event instanceof BroadcastEvent.NeighboursChanged changed) {
@@ -81,28 +104,51 @@ final class BroadcastMeasure implements Measure {
     }
 
     @Override
+    public void restrictTo(LongPredicate window) {
+        this.window = window;
+    }
+
+    @Override
+    public Work work(long endNanos) {
+        return cohort(endNanos).work();
+    }
+
+    /** As with requests, an empty window is replaced by the whole run. */
+    private Cohort<Spread> cohort(long endNanos) {
+        List<Spread> inWindow = messages.values().stream()
+                .filter(spread -> window.test(spread.startNanos))
+                .toList();
+        List<Spread> measured = inWindow.isEmpty() ? List.copyOf(messages.values()) : inWindow;
+        // on a slow network, a hop can take longer than a repair
+        double meanNanos = measured.stream()
+                .mapToDouble(spread -> spread.lastNanos - spread.startNanos)
+                .average()
+                .orElse(0);
+        long quietNanos = Math.max(repairNanos, (long) (2 * meanNanos));
+        return new Cohort<>(
+                measured, spread -> spread.startNanos, spread -> spread.finishNanos(quietNanos, endNanos), endNanos);
+    }
+
+    @Override
     public void report(long endNanos, Report report) {
-        double reliability = 0;
-        double lastHops = 0;
-        double lastSeconds = 0;
-        long complete = 0;
-        long needed = 0;
-        long travelled = 0;
-        for (Spread spread : messages.values()) {
-            reliability += Math.min(1, spread.delivered / (double) spread.liveNodes);
-            complete += spread.delivered >= spread.liveNodes ? 1 : 0;
-            lastHops += spread.lastHops;
-            lastSeconds += (spread.lastNanos - spread.startNanos) / NANOS_PER_SECOND;
-            needed += spread.delivered - 1;
-            travelled += spread.delivered > 1 || spread.liveNodes == 1 ? 1 : 0;
-        }
+        Cohort<Spread> cohort = cohort(endNanos);
         report.put("messagesBroadcast", messages.size());
-        report.putRatio("deliveredToAll", (double) complete, messages.size());
-        report.putRatio("reliability", reliability, messages.size());
-        report.putRatio("relativeMessageRedundancy", (double) redundant, needed);
-        // a message that never left its origin has no delay
-        report.putRatio("lastDeliveryHops", lastHops, travelled);
-        report.putRatio("lastDeliverySeconds", lastSeconds, travelled);
+        cohort.putReach(report, "deliveredToAll", spread -> spread.delivered >= spread.liveNodes ? 1 : 0);
+        cohort.putReach(report, "reliability", spread -> Math.min(1, spread.delivered / (double) spread.liveNodes));
+        report.putRatio(
+                "relativeMessageRedundancy",
+                cohort.decided().stream()
+                        .mapToDouble(spread -> spread.redundant)
+                        .sum(),
+                cohort.decided().stream()
+                        .mapToLong(spread -> spread.delivered - 1L)
+                        .sum());
+        cohort.putMean(report, "lastDeliveryHops", Spread::hasDelay, spread -> spread.lastHops);
+        cohort.putMean(
+                report,
+                "lastDeliverySeconds",
+                Spread::hasDelay,
+                spread -> (spread.lastNanos - spread.startNanos) / NANOS_PER_SECOND);
         report.put("grafts", grafts);
         long links = 0;
         long alone = 0;

@@ -12,25 +12,28 @@ final class BroadcastMetrics {
                             "reliability",
                             "Fraction of the live nodes that delivered a message, averaged over the messages.")
                     .higherIsBetter()
-                    .absentWhen("nothing was broadcast"),
+                    .absentWhen("nothing was broadcast")
+                    .revised(1),
             Metric.fraction("deliveredToAll", "Fraction of the messages that all live nodes delivered.")
                     .higherIsBetter()
-                    .absentWhen("nothing was broadcast"),
+                    .absentWhen("nothing was broadcast")
+                    .revised(1),
             Metric.number("relativeMessageRedundancy", "Redundant copies per necessary copy.")
                     .lowerIsBetter()
-                    .absentWhen("no message reached another node"),
+                    .absentWhen("no message reached another node")
+                    .revised(1),
             Metric.number(
                             "lastDeliveryHops",
                             "Hops to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
                     .absentWhen("no message reached another node")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds(
                             "lastDeliverySeconds",
                             "Time to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
                     .absentWhen("no message reached another node")
-                    .revised(1),
+                    .revised(2),
             Metric.count("grafts", "Graft requests that repaired the broadcast tree.")
                     .neutral(),
             Metric.number("neighboursMean", "Mean size of the active view of live nodes at the end.")

@@ -10,6 +10,7 @@ import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.RequestMilestones;
 import dev.lockstep.gossip.RequestsEnd;
 import dev.lockstep.gossip.Stability;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
@@ -22,6 +23,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
+import dev.lockstep.protocol.SlowStart;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +33,9 @@ import java.util.List;
 import java.util.Set;
 
 /** The broadcast protocol: every client write is broadcast to all replicas over partial views. */
-public final class BroadcastProtocol implements Protocol<BroadcastOptions>, SizedProtocol {
+public final class BroadcastProtocol implements Protocol<BroadcastOptions>, SizedProtocol, SlowStart {
+    /** The time for the random walks of the last join, even between regions. */
+    private static final Duration LAST_JOIN = Duration.ofSeconds(1);
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public BroadcastProtocol() {}
@@ -144,7 +148,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions>, Size
 
     @Override
     public List<Measure> measures(BroadcastOptions options, Cluster cluster) {
-        return List.of(new BroadcastMeasure(cluster));
+        return List.of(new BroadcastMeasure(options, cluster));
     }
 
     @Override
@@ -155,6 +159,12 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions>, Size
     @Override
     public Narrator narrator() {
         return new BroadcastNarrator();
+    }
+
+    @Internal
+    @Override
+    public Duration readyAt(Record options) {
+        return ((BroadcastOptions) options).joinWindow().plus(LAST_JOIN);
     }
 
     @Override

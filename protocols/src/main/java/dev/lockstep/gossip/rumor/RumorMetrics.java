@@ -10,36 +10,41 @@ final class RumorMetrics {
             Metric.count("rumors", "Rumors that at least one node received.").higherIsBetter(),
             Metric.fraction("deliveryRatio", "Fraction of the nodes that a rumor reached, averaged over the rumors.")
                     .higherIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("there was no rumor")
+                    .revised(1),
             Metric.fraction("residue", "Fraction of the nodes that a rumor did not reach, averaged over the rumors.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("there was no rumor")
+                    .revised(1),
             Metric.fraction("reachedAll", "Fraction of the rumors that reached every node.")
                     .higherIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("there was no rumor")
+                    .revised(1),
             Metric.number("trafficPerNode", "Copies sent per rumor and node.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("there was no rumor")
+                    .revised(1),
             Metric.fraction("redundancy", "Fraction of the copies sent that informed no new node.")
                     .lowerIsBetter()
-                    .absentWhen("no copy was sent"),
+                    .absentWhen("no copy was sent")
+                    .revised(1),
             Metric.number(
                             "tAveCycles",
                             "Mean cycles (periods, if unsynchronized) from the origin of a rumor to a " + "delivery.")
                     .lowerIsBetter()
                     .absentWhen("no rumor left its origin")
-                    .revised(1),
+                    .revised(2),
             Metric.number(
                             "tLastCycles",
                             "Cycles from the origin of a rumor to its last delivery, averaged over the "
                                     + "rumors. Nodes that it never reached do not count.")
                     .lowerIsBetter()
                     .absentWhen("no rumor left its origin")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("tLastSeconds", "The interval of tLastCycles in seconds.")
                     .lowerIsBetter()
                     .absentWhen("no rumor left its origin")
-                    .revised(1),
+                    .revised(2),
             Metric.count("stillInterested", "Pairs of node and rumor that were still spreading at the end.")
                     .neutral(),
             Metric.count("turnedAway", "Contacts rejected by the connection limit.")

@@ -1,14 +1,14 @@
 package dev.lockstep.gossip.swim;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
+import dev.lockstep.gossip.SpreadTimes;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Shutdown;
+import dev.lockstep.protocol.SpreadMeasure;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the Lifeguard paper, false positives at healthy members are also counted separately. Partitioned members count as
  * healthy, so declaring them dead is a false positive.
  */
-final class DetectionMeasure implements Measure {
+final class DetectionMeasure implements SpreadMeasure {
 
     private static final long NEVER = -1;
 
@@ -34,10 +34,12 @@ final class DetectionMeasure implements Measure {
     private final long[] firstProbe;
     private final long[] firstDead;
     private final long[] lastDead;
-    private final Mean probe = new Mean();
-    private final Mean first = new Mean();
-    private final Mean last = new Mean();
+    private final SpreadTimes probe = new SpreadTimes();
+    private final SpreadTimes first = new SpreadTimes();
+    private final SpreadTimes last = new SpreadTimes();
+    private LongPredicate window = startNanos -> true;
     private long crashes;
+    private long detected;
     private long falsePositives;
     private long falsePositivesAtHealthy;
     private long falseDeclarations;
@@ -91,7 +93,8 @@ final class DetectionMeasure implements Measure {
             down.set(node);
             crashed[node] = timeNanos;
         } else if (event instanceof NodeLifecycle.Started && down.get(node)) {
-            close(node, timeNanos);
+            recordTimes(node, timeNanos);
+            close(node, Long.MAX_VALUE);
             down.clear(node);
             joined[node] = NEVER;
         } else if (event instanceof NodeLifecycle.Paused
@@ -146,18 +149,29 @@ final class DetectionMeasure implements Measure {
     }
 
     /** Records the detection times of a crash when the node restarts or the run ends. */
-    private void close(int node, long endNanos) {
-        probe.add(crashed[node], firstProbe[node]);
-        first.add(crashed[node], firstDead[node]);
-        if (!isStillConsideredPresent(node)) {
-            last.add(crashed[node], lastDead[node]);
-        } else if (firstDead[node] == NEVER) {
-            undetected++;
-            first.miss(endNanos - crashed[node]);
-            last.miss(endNanos - crashed[node]);
-        } else {
-            partlyDetected++;
-            last.miss(endNanos - crashed[node]);
+    private void recordTimes(int node, long endNanos) {
+        if (window.test(crashed[node])) {
+            boolean isAwaited = isStillConsideredPresent(node);
+            long censoredNanos = isAwaited ? endNanos : NEVER;
+            add(probe, node, firstProbe[node], firstDead[node] == NEVER ? censoredNanos : NEVER);
+            add(first, node, firstDead[node], censoredNanos);
+            add(last, node, isAwaited ? NEVER : lastDead[node], censoredNanos);
+        }
+    }
+
+    private void add(SpreadTimes times, int node, long reachedNanos, long censoredNanos) {
+        long untilNanos = reachedNanos == NEVER ? censoredNanos : reachedNanos;
+        if (untilNanos != NEVER) {
+            times.add(untilNanos - crashed[node], reachedNanos != NEVER, 1);
+        }
+    }
+
+    /** Counts the outcome of a crash. A detection is missed only if the time that it had was enough for all others. */
+    private void close(int node, long allowedNanos) {
+        detected += firstDead[node] == NEVER ? 0 : 1;
+        if (isStillConsideredPresent(node)) {
+            undetected += firstDead[node] == NEVER && first.isOverdue(allowedNanos) ? 1 : 0;
+            partlyDetected += firstDead[node] != NEVER && last.isOverdue(allowedNanos) ? 1 : 0;
         }
         firstProbe[node] = NEVER;
         firstDead[node] = NEVER;
@@ -165,19 +179,35 @@ final class DetectionMeasure implements Measure {
     }
 
     @Override
+    public void restrictTo(LongPredicate window) {
+        this.window = window;
+    }
+
+    /** No request causes a detection. */
+    @Override
+    public Work work(long endNanos) {
+        return Work.NONE;
+    }
+
+    @Override
     public void report(long endNanos, Report report) {
-        for (int node = down.nextSetBit(0); node >= 0; node = down.nextSetBit(node + 1)) {
-            close(node, endNanos);
-        }
+        down.stream().forEach(node -> recordTimes(node, endNanos));
+        down.stream().forEach(node -> close(node, endNanos - crashed[node]));
         report.put("crashes", crashes);
-        report.put("crashesDetected", first.count);
+        report.put("crashesDetected", detected);
         report.put("crashesUndetected", undetected);
         report.put("crashesPartlyDetected", partlyDetected);
-        report.putIf(probe.count > 0, "firstProbeFailedMeanSeconds", probe.seconds());
-        report.putIf(first.count > 0, "firstDetectionMeanSeconds", first.seconds());
-        first.reportMax("firstDetectionMaxSeconds", report);
-        report.putIf(last.count > 0, "lastDetectionMeanSeconds", last.seconds());
-        last.reportMax("lastDetectionMaxSeconds", report);
+        if (!probe.isEmpty()) {
+            report.put("firstProbeFailedMeanSeconds", probe.meanSeconds());
+        }
+        if (!first.isEmpty()) {
+            report.put("firstDetectionMeanSeconds", first.meanSeconds());
+            report.put("firstDetectionMaxSeconds", first.maxSeconds());
+        }
+        if (!last.isEmpty()) {
+            report.put("lastDetectionMeanSeconds", last.meanSeconds());
+            report.put("lastDetectionMaxSeconds", last.maxSeconds());
+        }
         report.put("falsePositives", falsePositives);
         report.put("falsePositivesAtHealthy", falsePositivesAtHealthy);
         report.put("falseDeclarations", falseDeclarations);
@@ -189,43 +219,5 @@ final class DetectionMeasure implements Measure {
         long[] times = new long[replicas];
         Arrays.fill(times, NEVER);
         return times;
-    }
-
-    private static final class Mean {
-
-        private long count;
-        private double sumNanos;
-        private long maxNanos;
-        private long longestMissNanos;
-
-        void add(long fromNanos, long toNanos) {
-            if (toNanos != NEVER) {
-                count++;
-                sumNanos += toNanos - fromNanos;
-                maxNanos = Math.max(maxNanos, toNanos - fromNanos);
-            }
-        }
-
-        /** Records a crash that was still undetected after this long. */
-        void miss(long nanos) {
-            longestMissNanos = Math.max(longestMissNanos, nanos);
-        }
-
-        /**
-         * Reports the maximum, or NaN if a crash stayed undetected for longer. NaN prevents other groups from supplying
-         * the aggregate value.
-         */
-        void reportMax(String name, Report report) {
-            report.putIf(
-                    count > 0 || longestMissNanos > 0, name, longestMissNanos > maxNanos ? Double.NaN : maxSeconds());
-        }
-
-        double seconds() {
-            return sumNanos / count / NANOS_PER_SECOND;
-        }
-
-        double maxSeconds() {
-            return maxNanos / NANOS_PER_SECOND;
-        }
     }
 }

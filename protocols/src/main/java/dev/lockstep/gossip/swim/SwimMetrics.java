@@ -11,38 +11,42 @@ final class SwimMetrics {
             Metric.count("crashesDetected", "Crashes after which some member declared the crashed one dead.")
                     .higherIsBetter(),
             Metric.count("crashesUndetected", "Crashes that no member detected.")
-                    .lowerIsBetter(),
+                    .lowerIsBetter()
+                    .revised(1),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
-                    .lowerIsBetter(),
+                    .lowerIsBetter()
+                    .revised(1),
             Metric.seconds(
                             "firstProbeFailedMeanSeconds",
                             "Mean time from a crash to the first failed probe of that member.")
                     .lowerIsBetter()
-                    .absentWhen("no probe of a crashed member failed"),
+                    .absentWhen("no member crashed")
+                    .revised(1),
             Metric.seconds(
                             "firstDetectionMeanSeconds",
                             "Mean time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected"),
+                    .absentWhen("no member crashed")
+                    .revised(1),
             Metric.seconds(
                             "firstDetectionMaxSeconds",
                             "Longest time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected, or one stayed undetected for longer")
-                    .revised(1)
+                    .absentWhen("no member crashed")
+                    .revised(2)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds(
                             "lastDetectionMeanSeconds",
                             "Mean time from a crash until all live members consider it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected by all")
-                    .revised(1),
+                    .absentWhen("no member crashed")
+                    .revised(2),
             Metric.seconds(
                             "lastDetectionMaxSeconds",
                             "Longest time from a crash until all live members consider it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected by all, or one stayed undetected for longer")
-                    .revised(1)
+                    .absentWhen("no member crashed")
+                    .revised(2)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.count(
                             "falsePositives",
@@ -71,28 +75,33 @@ final class SwimMetrics {
                     .absentWhen("user events are disabled"),
             Metric.seconds("userEventMedianSeconds", "Median time until a user event has reached all live members.")
                     .lowerIsBetter()
-                    .absentWhen("there was no user event, or too many are incomplete"),
+                    .absentWhen("there was no user event")
+                    .revised(1),
             Metric.seconds(
                             "userEventP99Seconds",
                             "99th percentile of the time until a user event has reached all live members.")
                     .lowerIsBetter()
-                    .absentWhen("there was no user event, or too many are incomplete")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .absentWhen("there was no user event")
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.fraction(
                             "userEventsRepaired",
                             "Fraction of the user events that some member received only by a state sync.")
                     .lowerIsBetter()
-                    .absentWhen("there was no user event"),
+                    .absentWhen("there was no user event")
+                    .revised(1),
             Metric.fraction(
                             "userEventsInterrupted",
                             "Fraction of the user events for which the last member that lacked them crashed or left.")
                     .lowerIsBetter()
-                    .absentWhen("there was no user event"),
+                    .absentWhen("there was no user event")
+                    .revised(1),
             Metric.fraction(
                             "userEventsIncomplete",
-                            "Fraction of the user events that some live member lacks at the end, including those still in flight.")
+                            "Fraction of the user events that some live member lacks at the end, except those still in flight.")
                     .lowerIsBetter()
-                    .absentWhen("there was no user event"));
+                    .absentWhen("there was no user event")
+                    .revised(1));
 
     private SwimMetrics() {}
 }

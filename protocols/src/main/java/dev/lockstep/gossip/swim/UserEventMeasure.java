@@ -1,39 +1,32 @@
 package dev.lockstep.gossip.swim;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
+import dev.lockstep.gossip.SpreadTimes;
 import dev.lockstep.gossip.swim.UserEventTracker.Spread;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.protocol.Measure;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import dev.lockstep.protocol.SpreadMeasure;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
- * Measures the time until a user event has reached all members. Percentiles are Kaplan-Meier estimates. An event is
- * right-censored if the run ends or the last member that lacks it goes down; omitting such events would hide the tail.
+ * Measures the time until a user event has reached all members. An event is right-censored if the run ends or the last member
+ * that lacks it goes down. Fractions cover the events before the oldest one in flight, as in a {@link dev.lockstep.gossip.Cohort}.
  */
-final class UserEventMeasure implements Measure {
-
-    private static final double ROUNDING_ERROR = 1e-9;
-
-    /** Bounds the size of the histogram. */
-    private static final MathContext PRECISION = new MathContext(4);
-
+final class UserEventMeasure implements SpreadMeasure {
     private final UserEventTracker tracker = new UserEventTracker(this::finish);
-    private final NavigableMap<Long, Counts> countsByNanos = new TreeMap<>();
-    private long repaired;
-    private long interrupted;
+    private final SpreadTimes times = new SpreadTimes();
 
-    private record Counts(long complete, long censored) {
-        static final Counts COMPLETE = new Counts(1, 0);
-        static final Counts CENSORED = new Counts(0, 1);
+    // the finished events of the window, by index
+    private final BitSet finished = new BitSet();
+    private final BitSet repaired = new BitSet();
+    private final BitSet interrupted = new BitSet();
 
-        Counts plus(Counts other) {
-            return new Counts(complete + other.complete, censored + other.censored);
-        }
+    private LongPredicate window = startNanos -> true;
+    private long lastFinishNanos;
+
+    @Override
+    public void restrictTo(LongPredicate window) {
+        this.window = window;
     }
 
     @Override
@@ -42,50 +35,51 @@ final class UserEventMeasure implements Measure {
     }
 
     private void finish(Spread spread, long timeNanos) {
-        repaired += spread.isRepaired ? 1 : 0;
-        interrupted += spread.isInterrupted ? 1 : 0;
-        countsByNanos.merge(
-                ageNanos(spread, timeNanos), spread.isInterrupted ? Counts.CENSORED : Counts.COMPLETE, Counts::plus);
+        if (window.test(spread.startNanos)) {
+            finished.set(spread.index);
+            repaired.set(spread.index, spread.isRepaired);
+            interrupted.set(spread.index, spread.isInterrupted);
+            times.add(SpreadTimes.rounded(timeNanos - spread.startNanos), !spread.isInterrupted, 1);
+            lastFinishNanos = timeNanos;
+        }
     }
 
-    private static long ageNanos(Spread spread, long timeNanos) {
-        return new BigDecimal(timeNanos - spread.startNanos, PRECISION).longValue();
+    private List<Spread> pending() {
+        return tracker.pending().stream()
+                .filter(spread -> window.test(spread.startNanos))
+                .toList();
+    }
+
+    private SpreadTimes timesAt(long endNanos) {
+        SpreadTimes all = times.copy();
+        pending().forEach(spread -> all.add(SpreadTimes.rounded(endNanos - spread.startNanos), false, 1));
+        return all;
+    }
+
+    @Override
+    public Work work(long endNanos) {
+        return timesAt(endNanos).work(pending().isEmpty() ? lastFinishNanos : UNKNOWN);
     }
 
     @Override
     public void report(long endNanos, Report report) {
-        long events = tracker.accepted();
-        report.put("userEvents", events);
-        if (events == 0) {
+        report.put("userEvents", tracker.accepted());
+        SpreadTimes all = timesAt(endNanos);
+        if (all.isEmpty()) {
             return;
         }
-        NavigableMap<Long, Counts> histogram = new TreeMap<>(countsByNanos);
-        long allRepaired = repaired;
-        for (Spread spread : tracker.pending()) {
-            histogram.merge(ageNanos(spread, endNanos), Counts.CENSORED, Counts::plus);
-            allRepaired += spread.isRepaired ? 1 : 0;
-        }
-        report.putRatio("userEventsIncomplete", tracker.pending().size(), events);
-        report.putRatio("userEventsInterrupted", (double) interrupted, events);
+        report.put("userEventMedianSeconds", all.quantileSeconds(0.5));
+        report.put("userEventP99Seconds", all.quantileSeconds(0.99));
+        List<Spread> pending = pending();
+        List<Spread> overdue = pending.stream()
+                .takeWhile(spread -> times.isOverdue(endNanos - spread.startNanos))
+                .toList();
+        int until = overdue.size() < pending.size() ? pending.get(overdue.size()).index : finished.length();
+        int events = finished.get(0, until).cardinality() + overdue.size();
+        long allRepaired = repaired.get(0, until).cardinality()
+                + overdue.stream().filter(spread -> spread.isRepaired).count();
+        report.putRatio("userEventsIncomplete", overdue.size(), events);
+        report.putRatio("userEventsInterrupted", interrupted.get(0, until).cardinality(), events);
         report.putRatio("userEventsRepaired", (double) allRepaired, events);
-        report.put("userEventMedianSeconds", quantileSeconds(histogram, events, 0.5));
-        report.put("userEventP99Seconds", quantileSeconds(histogram, events, 0.99));
-    }
-
-    /**
-     * Returns NaN if too many events are censored, which also prevents other groups from supplying the aggregate value.
-     */
-    private static double quantileSeconds(NavigableMap<Long, Counts> histogram, long events, double quantile) {
-        double survival = 1;
-        long atRisk = events;
-        for (Map.Entry<Long, Counts> bucket : histogram.entrySet()) {
-            Counts counts = bucket.getValue();
-            survival *= 1 - (double) counts.complete() / atRisk;
-            if (survival <= 1 - quantile + ROUNDING_ERROR) {
-                return bucket.getKey() / NANOS_PER_SECOND;
-            }
-            atRisk -= counts.complete() + counts.censored();
-        }
-        return Double.NaN;
     }
 }

@@ -33,6 +33,10 @@ final class UserEventTracker {
     /** The progress of one event. */
     static final class Spread {
         final long item;
+
+        /** The number of events that were accepted before it. */
+        final int index;
+
         final long startNanos;
         final BitSet missing;
 
@@ -47,7 +51,8 @@ final class UserEventTracker {
         /** Whether the last member that lacked it crashed or left instead of receiving it. */
         boolean isInterrupted;
 
-        private Spread(long item, long startNanos, BitSet members) {
+        private Spread(long item, int index, long startNanos, BitSet members) {
+            this.index = index;
             this.item = item;
             this.startNanos = startNanos;
             this.missing = (BitSet) members.clone();
@@ -88,8 +93,7 @@ final class UserEventTracker {
     private void deliver(long timeNanos, int node, Delivered delivered) {
         long item = delivered.item();
         if (markSeen(item)) {
-            accepted++;
-            pending.put(item, new Spread(item, timeNanos, members));
+            pending.put(item, new Spread(item, Math.toIntExact(accepted++), timeNanos, members));
         }
         Spread spread = pending.get(item);
         if (spread == null) {

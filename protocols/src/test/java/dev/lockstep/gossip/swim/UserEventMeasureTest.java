@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.gossip.swim.UserEvent.Delivered;
 import dev.lockstep.gossip.swim.UserEvent.Source;
+import dev.lockstep.protocol.LowerBound;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ class UserEventMeasureTest {
     }
 
     @Test
-    void aLostEventMakesTheTailUnknown() {
+    void aLostEventMakesTheTailALowerBound() {
         deliver(0, 0, 1, Source.CLIENT);
         deliver(0, 0, 2, Source.CLIENT);
         deliver(0, 0, 3, Source.CLIENT);
@@ -36,7 +37,7 @@ class UserEventMeasureTest {
 
         assertThat(reportAt(10))
                 .containsEntry("userEventMedianSeconds", 5.0)
-                .containsEntry("userEventP99Seconds", Double.NaN)
+                .containsEntry("userEventP99Seconds", LowerBound.when(true, 10))
                 .containsEntry("userEventsRepaired", 1 / 3.0)
                 .containsEntry("userEventsIncomplete", 1 / 3.0);
     }
@@ -47,7 +48,7 @@ class UserEventMeasureTest {
         deliver(2, 1, 1, Source.GOSSIP);
         deliver(9, 0, 2, Source.CLIENT);
 
-        assertThat(reportAt(10)).containsEntry("userEventP99Seconds", 2.0).containsEntry("userEventsIncomplete", 0.5);
+        assertThat(reportAt(10)).containsEntry("userEventP99Seconds", 2.0).containsEntry("userEventsIncomplete", 0.0);
     }
 
     @Test
@@ -75,7 +76,7 @@ class UserEventMeasureTest {
         assertThat(reportAt(10))
                 .containsEntry("userEventsIncomplete", 0.0)
                 .containsEntry("userEventsInterrupted", 1.0)
-                .containsEntry("userEventMedianSeconds", Double.NaN);
+                .containsEntry("userEventMedianSeconds", LowerBound.when(true, 1));
     }
 
     private void deliver(int second, int node, long item, Source source) {

@@ -99,6 +99,7 @@ public final class RunMeasurements {
                 run.isStepped() || scenario.faults().hasTrigger());
         this.ofCluster = new ClusterMeasurements(scenario, cluster, deployment, measureFrom);
         this.protocolMeasures = deployment.measures();
+        window.applyTo(protocolMeasures);
         this.measures = withCommonMeasures(deployment, run.streamedCheck().orElse(null));
         run.network().countClientMessagesPer(Duration.ofSeconds(RetryStorm.intervalSeconds(scenario.duration())));
         if (scenario.controllers() != null) {

@@ -3,14 +3,19 @@ package dev.lockstep.scenario.results;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.collect.Ordering;
+import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.WindowBounds;
 import dev.lockstep.measure.WindowMeasure;
+import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.SlowStart;
+import dev.lockstep.protocol.SpreadMeasure;
 import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.scenario.checks.CheckedRun;
@@ -36,6 +41,7 @@ public final class WindowCollector {
     private final CheckedRun run;
     private final WindowBounds bounds;
     private final WindowMeasure requests;
+    private final List<SpreadMeasure> spreads = new ArrayList<>();
     private @Nullable WindowCosts costs;
 
     WindowCollector(CheckedRun run, ClientMeasure source) {
@@ -61,12 +67,45 @@ public final class WindowCollector {
         Peak.of(scenario.workload(), scenario.duration()).forEach(peak -> disturbancesNanos.add(peak.fromNanos()));
         boolean isFixed = window.from() != null || scenario.workload() instanceof Script;
         return new WindowBounds(
-                window.periods(scenario.workload(), warmUp, loadEnd), scenario.groups(), isFixed, 0, disturbancesNanos);
+                window.periods(scenario.workload(), warmUp, loadEnd),
+                scenario.groups(),
+                isFixed,
+                protocolReadyNanos(scenario),
+                disturbancesNanos);
+    }
+
+    private static long protocolReadyNanos(Scenario scenario) {
+        return Protocols.named(scenario.protocol()) instanceof SlowStart slow
+                ? slow.readyAt(scenario.options()).toNanos()
+                : 0;
+    }
+
+    /** Restricts the measures of spreading items to the window. Such items need neither a load nor settled clients. */
+    void applyTo(List<Measure> measures) {
+        MeasurementWindow window = Objects.requireNonNullElse(run.scenario().window(), MeasurementWindow.defaults());
+        long fromNanos = window.from() == null
+                ? protocolReadyNanos(run.scenario())
+                : window.from().toNanos();
+        long untilNanos =
+                window.until() == null ? Long.MAX_VALUE : window.until().toNanos();
+        for (Measure measure : measures) {
+            for (Measure part : GroupedProtocol.partsOf(measure)) {
+                if (part instanceof SpreadMeasure spread) {
+                    spreads.add(spread);
+                    spread.restrictTo(nanos -> nanos < untilNanos
+                            && (nanos >= fromNanos
+                                    || (window.from() == null && nanos >= bounds.firstDisturbanceNanos())));
+                }
+            }
+        }
     }
 
     /** Starts to measure costs, which only a simulation has. */
     public void watch(Simulation simulation, IntToLongFunction cpuNanos) {
-        costs = new WindowCosts(run, bounds, requests, simulation, cpuNanos);
+        SpreadCosts spreadCosts = spreads.isEmpty() || run.scenario().window() != null
+                ? null
+                : new SpreadCosts(bounds, spreads, run.scenario().workload() instanceof Script);
+        costs = new WindowCosts(run, bounds, requests, simulation, cpuNanos, spreadCosts);
     }
 
     /** Returns the costs of a simulated run. */
@@ -98,7 +137,7 @@ public final class WindowCollector {
                                 : Math.min(outcome.untilNanos(), bounds.warmUpLimitNanos()))
                         / NANOS_PER_SECOND,
                 outcome.requests(),
-                totals == null ? new TreeMap<>() : totals.costs(),
+                totals == null ? new TreeMap<>() : totals.costs(lowerBounds),
                 busiest(nodes),
                 totals == null
                         ? null

@@ -10,6 +10,7 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.checks.CheckedRun;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public final class WindowCosts {
     private final ModeledNetwork network;
     private final IntToLongFunction cpuNanos;
     private final int replicas;
+    private final @Nullable SpreadCosts spreadCosts;
     private final NavigableSet<Long> faultsNanos = new TreeSet<>();
 
     /** The counters at each closing minus those at each opening; null until the window opens. */
@@ -46,7 +48,9 @@ public final class WindowCosts {
             WindowBounds bounds,
             WindowMeasure requests,
             Simulation simulation,
-            IntToLongFunction cpuNanos) {
+            IntToLongFunction cpuNanos,
+            @Nullable SpreadCosts spreadCosts) {
+        this.spreadCosts = spreadCosts;
         this.bounds = bounds;
         this.requests = requests;
         this.simulation = simulation;
@@ -75,6 +79,19 @@ public final class WindowCosts {
         Long faultNanos = totals == null ? faultsNanos.higher(nowNanos) : null;
         nextSampleNanos =
                 Math.min(bounds.nextChangeNanos(nowNanos), Objects.requireNonNullElse(faultNanos, Availability.NEVER));
+        if (spreadCosts != null) {
+            spreadCosts.add(nowNanos, counters());
+            nextSampleNanos = Math.min(nextSampleNanos, spreadCosts.nextSampleNanos(nowNanos));
+        }
+    }
+
+    private SpreadCosts.Counters counters() {
+        Traffic traffic = simulation.traffic();
+        return new SpreadCosts.Counters(
+                requests.completions(),
+                traffic.messages(),
+                traffic.bytes(),
+                IntStream.range(0, replicas).mapToLong(cpuNanos).sum());
     }
 
     private void setOpen(boolean open) {
@@ -122,13 +139,17 @@ public final class WindowCosts {
             }
         }
 
-        SortedMap<String, Double> costs() {
+        SortedMap<String, Double> costs(Collection<String> lowerBounds) {
             SortedMap<String, Double> costs = new TreeMap<>();
             if (successes > 0) {
                 costs.put("messagesPerOperation", (double) messages / successes);
                 costs.put("bytesPerOperation", (double) bytes / successes);
                 costs.put("cpuMicrosPerOperation", Arrays.stream(cpu).sum() / NANOS_PER_MICRO / successes);
                 costs.put("fsyncsPerOperation", (double) syncs / successes);
+            }
+            if (spreadCosts != null) {
+                spreadCosts.add(simulation.nowNanos(), counters());
+                costs.putAll(spreadCosts.costs(lowerBounds));
             }
             if (network.busiestRegionLinkNanos().isPresent()) {
                 costs.put("regionLinkMaxShare", fraction((double) regionLinkNanos));

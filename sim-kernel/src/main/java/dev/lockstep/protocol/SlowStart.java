@@ -1,0 +1,12 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.node.Internal;
+import java.time.Duration;
+
+/** A built-in protocol that answers its clients before its start-up has ended. */
+@Internal
+public interface SlowStart {
+
+    /** Returns the time of the run before which the measurement window does not open by itself. */
+    Duration readyAt(Record options);
+}

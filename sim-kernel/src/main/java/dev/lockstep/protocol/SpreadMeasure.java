@@ -1,0 +1,33 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.node.Internal;
+import java.util.function.LongPredicate;
+
+/** A measure of items, such as rumors, that keep spreading after their request has been answered. */
+@Internal
+public interface SpreadMeasure extends Measure {
+    /** A time or duration that the run was too short to show. */
+    long UNKNOWN = Long.MAX_VALUE;
+
+    /** Restricts the metrics to the items that start at these times. Called before the first event. */
+    void restrictTo(LongPredicate window);
+
+    /** Returns how long the work lasted in a run that ended at this time. */
+    Work work(long endNanos);
+
+    /**
+     * The timing of the work that items cause. Either value can be {@link #UNKNOWN}.
+     *
+     * @param medianNanos how long the median item caused work
+     * @param finishedNanos when the last item finished
+     */
+    record Work(long medianNanos, long finishedNanos) {
+        /** The work of a run without items. */
+        public static final Work NONE = new Work(0, 0);
+
+        /** Returns the later of each value. */
+        public Work max(Work other) {
+            return new Work(Math.max(medianNanos, other.medianNanos), Math.max(finishedNanos, other.finishedNanos));
+        }
+    }
+}
