@@ -28,6 +28,16 @@ class SimulatedFileTest {
         Statistics.coverage(runs -> runs.check(true).count(count -> count > 5));
     }
 
+    @Property(tries = 5, seed = "1")
+    void generatedScenariosHaveNoWindow(
+            @ForAll
+                    @Simulated(
+                            scenario = FILE,
+                            set = {"clients=1", "window.from=5900ms"})
+                    Scenario scenario) {
+        assertThat(scenario.window()).isNull();
+    }
+
     @Example
     void anAttributeThatTheFileDeterminesIsRejected() {
         @Simulated(scenario = FILE, nodes = 3)

@@ -155,7 +155,7 @@ class HistoryCommandTest {
             assertThat(row.path("result").path("fingerprint")).isEqualTo(row.path("fingerprint"));
             assertThat(row.path("figures").path("latencyP99Millis").doubleValue())
                     .isEqualTo(
-                            row.path("result").path("latency").path("p99Millis").doubleValue());
+                            row.at("/result/window/requests/latency/p99Millis").doubleValue());
             assertThat(row.path("scenario_content").path("nodes")).isEqualTo(row.path("nodes"));
         }
         assertThat(execute("history", "export", "--format", "jsonl").out.lines())

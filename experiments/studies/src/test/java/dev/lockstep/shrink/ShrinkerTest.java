@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.EchoProtocol;
+import dev.lockstep.scenario.MeasurementWindow;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -44,6 +45,16 @@ class ShrinkerTest {
         assertThat(shrunk.capsule().resolvedScenario().faults()).isEqualTo(FaultPlan.NONE);
         Replay replay = shrunk.capsule().replay(ProgressListener.NONE);
         assertThat(replay.differences()).isEmpty();
+    }
+
+    @Test
+    void aWindowDoesNotKeepARunLong() {
+        Scenario measured = BROKEN.toBuilder()
+                .window(new MeasurementWindow(Duration.ofSeconds(50), null))
+                .build();
+
+        assertThat(new Shrinker(limits(1, 1_000)).shrink(measured, SEED, violation(), ShrinkListener.NONE))
+                .isEqualTo(shrunk(1, 1_000));
     }
 
     @Test
