@@ -76,6 +76,10 @@ public enum RuntimeFeature {
     LOCAL_REPLICAS(6),
     /** A workload that sets no mix of operations has only those that the protocol supports. */
     ADAPTED_DEFAULT_MIX(6),
+    /** The tuning controller reverts a change that lowers availability. */
+    TUNING_KEEPS_AVAILABILITY(6),
+    /** The scorecard moves the first leader through the regions. */
+    ROTATED_LEADERS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

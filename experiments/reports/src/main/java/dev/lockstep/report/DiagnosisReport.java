@@ -72,6 +72,7 @@ public final class DiagnosisReport {
         json.put("goal", (goal.isMaximized() ? "maximize " : "minimize ") + goal.name());
         json.put("seeds", diagnosis.seeds().text());
         json.put("value", diagnosis.value());
+        json.put("lowerBound", diagnosis.lowerBound());
         json.put("limit", diagnosis.limit().map(Tried::limit).orElse(null));
         json.put("findings", diagnosis.findings());
         json.put("tried", diagnosis.tried());
@@ -92,7 +93,7 @@ public final class DiagnosisReport {
                     tried.limit(),
                     (tried.proposal().isWhatIf() ? "what if: " : "")
                             + tried.proposal().text(),
-                    value == null ? "" : goal.text(value),
+                    value == null ? "" : (tried.lowerBound() ? "above " : "") + goal.text(value),
                     ReportNumbers.gain(tried.gain()),
                     effect(tried));
         }
@@ -109,14 +110,14 @@ public final class DiagnosisReport {
 
     private String baselineValue() {
         Double value = diagnosis.value();
-        return value == null ? "" : " (" + goal.text(value) + ")";
+        return value == null ? "" : (diagnosis.lowerBound() ? " (above " : " (") + goal.text(value) + ")";
     }
 
     private static String effect(Tried tried) {
         return switch (tried.effect()) {
             case HELPED -> "helped";
             case NOTHING -> "no effect";
-            case WORSE -> "made it worse";
+            case WORSE -> tried.reason().isEmpty() ? "made it worse" : tried.reason();
             case REFUSED -> "rejected: " + tried.reason();
             case NOT_COMPARED -> "could not be compared";
         };
@@ -124,6 +125,14 @@ public final class DiagnosisReport {
 
     /** Returns the conclusion as sentences. */
     private List<String> verdict() {
+        Stream<String> open = diagnosis.tried().stream()
+                .filter(tried ->
+                        tried.effect() == Effect.NOT_COMPARED && !tried.reason().isEmpty())
+                .map(tried -> "some changes could not be compared: " + tried.reason());
+        return Stream.concat(limits().stream(), open.distinct()).toList();
+    }
+
+    private List<String> limits() {
         List<String> verdict = new ArrayList<>();
         Optional<Tried> limit = diagnosis.limit();
         if (limit.isEmpty()) {
@@ -131,7 +140,7 @@ public final class DiagnosisReport {
             verdict.add(
                     isSure
                             ? "nothing that was tried limits " + goal.name() + " by 5 % or more"
-                            : "nothing could be tried");
+                            : diagnosis.tried().isEmpty() ? "nothing could be tried" : "no limit was identified");
             return verdict;
         }
         Tried most = limit.get();
@@ -155,7 +164,7 @@ public final class DiagnosisReport {
     }
 
     private static String unsigned(Tried tried) {
-        return ReportNumbers.gain(tried.gain()).replaceFirst("^[+]", "");
+        return ReportNumbers.gain(tried.gain()).replaceFirst("^(above )?[+]", "$1");
     }
 
     private Chart chart() {

@@ -52,7 +52,7 @@ final class ReportNumbers {
         if (gain == null) {
             return "";
         }
-        String mean = String.format(Locale.ROOT, "%+,.1f %%", PERCENT * gain.mean());
+        String mean = gain.meanText(value -> String.format(Locale.ROOT, "%+,.1f %%", PERCENT * value));
         return gain.halfWidth() == null
                 ? mean
                 : mean + " ± " + String.format(Locale.ROOT, "%,.1f %%", PERCENT * gain.halfWidth());

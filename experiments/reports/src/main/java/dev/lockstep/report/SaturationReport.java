@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Chart;
@@ -190,9 +189,10 @@ public final class SaturationReport {
         return highestThroughput(point -> true);
     }
 
-    /** Returns the point with the highest throughput among those where nearly all operations succeed. */
+    /** Returns the point with the highest throughput among those where nearly all operations succeed under load. */
     private @Nullable LoadPoint optimal() {
-        return highestThroughput(point -> mean(point.measures().get(RunFigures.SUCCEEDED_SHARE)) >= OPTIMAL_SUCCESS);
+        return highestThroughput(point -> mean(point.measures().get(RunFigures.SUCCEEDED_SHARE)) >= OPTIMAL_SUCCESS
+                && (point.kept() > 0 || mean(throughput(point)) >= OPTIMAL_SUCCESS * point.rate()));
     }
 
     private @Nullable LoadPoint highestThroughput(Predicate<LoadPoint> isGood) {
@@ -218,15 +218,10 @@ public final class SaturationReport {
                 .filter(resource -> mean(point.measures().get(resource.getKey())) > 0)
                 .sorted(Comparator.comparingDouble(
                         resource -> -mean(point.measures().get(resource.getKey()))))
-                .forEach(resource -> uses.add(resource.getValue() + " "
-                        + text(point.measures().get(resource.getKey()), percentUnderLoad(), 1, " %")));
+                .forEach(resource -> uses.add(
+                        resource.getValue() + " " + text(point.measures().get(resource.getKey()), PERCENT, 1, " %")));
         return "busiest " + unit() + " at " + rate(point.rate()) + " operations/s: "
                 + (uses.isEmpty() ? "no resource costs are modeled" : String.join(", ", uses));
-    }
-
-    /** Returns the factor that converts a utilization over the whole run to a percentage of the time under load. */
-    private double percentUnderLoad() {
-        return PERCENT / BottleneckAnalysis.loadedShare(result.plan().scenario());
     }
 
     private int runs() {
@@ -295,9 +290,9 @@ public final class SaturationReport {
                 OFFERED,
                 ChartAxis.linear("utilization", "%"),
                 List.of(
-                        series("CPU", RunFigures.CPU_MAX, percentUnderLoad()),
-                        series("NIC", RunFigures.CARD_MAX, percentUnderLoad()),
-                        series("disk", RunFigures.DISK_MAX, percentUnderLoad())),
+                        series("CPU", RunFigures.CPU_MAX, PERCENT),
+                        series("NIC", RunFigures.CARD_MAX, PERCENT),
+                        series("disk", RunFigures.DISK_MAX, PERCENT)),
                 marks());
     }
 

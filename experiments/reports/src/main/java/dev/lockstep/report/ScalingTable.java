@@ -2,7 +2,6 @@ package dev.lockstep.report;
 
 import dev.lockstep.bench.ScalingGroup;
 import dev.lockstep.bench.Spawning;
-import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
@@ -72,12 +71,8 @@ public final class ScalingTable {
                     Estimate utilization = cell.measures().get(resource.getKey());
                     if (utilization != null && utilization.mean() > highest) {
                         highest = utilization.mean();
-                        double underLoad = Math.min(
-                                1,
-                                highest
-                                        / BottleneckAnalysis.loadedShare(
-                                                cell.cell().scenario()));
-                        busiest = resource.getValue() + " " + NumberFormats.fixed(PERCENT * underLoad, 0) + " %";
+
+                        busiest = resource.getValue() + " " + NumberFormats.fixed(PERCENT * highest, 0) + " %";
                     }
                 }
             }

@@ -68,7 +68,8 @@ final class ScoreText {
         }
         int absent = score.seeds() - score.values().size();
         int decimals = score.criterion().unit().equals("s") ? SECONDS_DECIMALS : MAX_DECIMALS;
-        return (score.isLowerBound() ? ">= " : "")
+        String relation = estimate.isLowerBound() ? "above " : ">= ";
+        return (score.isLowerBound() ? relation : "")
                 + of(estimate, scale(score.criterion()), decimals)
                 + unit
                 + (absent == 0 ? "" : " (" + score.whyAbsent() + " in " + absent + " of " + score.seeds() + ")");

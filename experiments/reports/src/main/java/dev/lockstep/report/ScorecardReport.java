@@ -71,7 +71,8 @@ public final class ScorecardReport {
             lead.checks(result.checks());
         }
         conclusions().forEach(sentence -> lead.results(wrap(sentence)));
-        runNotes.lines().forEach(line -> lead.results(RunSummary.fit(line, Integer.MAX_VALUE)));
+        // each experiment has its own window and leaders, so their range says nothing
+        runNotes.notes().forEach(line -> lead.results(RunSummary.fit(line, Integer.MAX_VALUE)));
         return lead.results(result.notes().stream().map(note -> "note: " + note).toList())
                 .results(unchecked());
     }
@@ -90,7 +91,9 @@ public final class ScorecardReport {
 
     /** Returns the trade-offs as sentences. */
     public List<String> conclusions() {
-        return TradeOffs.of(result);
+        return Stream.concat(TradeOffs.of(result).stream(), Stream.of(ColumnSettings.of(result.columns())))
+                .filter(sentence -> !sentence.isEmpty())
+                .toList();
     }
 
     /** Returns the fields of {@code --json}. */
@@ -196,7 +199,8 @@ public final class ScorecardReport {
                 "Values are means over the seeds ± 95 % confidence intervals. " + plan.saturatingClients()
                         + " closed-loop clients double their operations"
                         + " in flight until throughput peaks. The other rows are from "
-                        + DurationText.format(schedule.steadyLength()) + " of the steady load. CPU, messages, bytes and"
+                        + DurationText.format(schedule.steadyLength())
+                        + " of the steady load, after its start-up. CPU, messages, bytes and"
                         + " fsyncs are totals over the cluster.";
             case REAL_THREADS ->
                 "One short run of the steady load in this JVM. CPU and allocation are those of the replicas; the heap"

@@ -35,6 +35,11 @@ public interface SweepOutput extends SweepSink {
      */
     Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command);
 
+    /** Returns the result without the failures that do not count towards the verdict. */
+    default SweepResult counted(SweepResult result) {
+        return result;
+    }
+
     /** Returns whether the result is acceptable, apart from checks and thresholds. */
     default boolean isGood() {
         return true;

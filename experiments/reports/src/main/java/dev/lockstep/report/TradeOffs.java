@@ -67,14 +67,22 @@ final class TradeOffs {
 
     private String ranking(Criterion criterion, Goal goal, String noun) {
         Map<String, Score> scores = new LinkedHashMap<>();
-        where(criterion, mean -> true).forEach(column -> scores.put(column.name(), column.score(criterion)));
+        List<String> omitted = new ArrayList<>();
+        for (Column column : columns) {
+            Score score = column.score(criterion);
+            if (!score.isComplete()) {
+                omitted.add(withReason(column, criterion));
+            } else if (score.isLowerBound()) {
+                omitted.add(column.name() + " (" + text(column, criterion) + ")");
+            } else {
+                scores.put(column.name(), score);
+            }
+        }
         if (scores.size() < 2) {
             return "";
         }
         String ranking = Ranking.of(goal, noun, scores);
-        return scores.size() == columns.size()
-                ? ranking
-                : "Leaving out " + each(lacking(criterion), column -> withReason(column, criterion)) + ": " + ranking;
+        return omitted.isEmpty() ? ranking : "Leaving out " + and(omitted) + ": " + ranking;
     }
 
     /** Returns a clause about the columns that lack a value for some seed, or an empty string. */

@@ -126,6 +126,7 @@ public final class TuningReport {
         json.put("verification", tuning.verification());
         json.put("effects", effects);
         json.put("failed", tuning.failures().size());
+        json.put("held", tuning.held());
         json.put("verdict", verdict());
         return json;
     }
@@ -191,7 +192,8 @@ public final class TuningReport {
                 .filter(step -> step.verdict() == REVERTED && step.level() != null && step.gain() != null)
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
-                + percent(tuning.plan().leastGain()) + " or more with statistical significance";
+                + percent(tuning.plan().leastGain())
+                + " or more with statistical significance and no loss of availability";
         return best.map(step -> tried + "; the best of them, " + step.assignments() + ", gives "
                         + ReportNumbers.gain(step.gain()))
                 .orElse(tried);
@@ -203,6 +205,10 @@ public final class TuningReport {
         if (!verification.crossed().isEmpty()) {
             return text + "; BREAKS " + String.join(", ", verification.crossed()) + " with some of them";
         }
+        Estimate found = verification.found();
+        if (found != null && found.isLowerBound()) {
+            return text + "; a lower bound shows no gain";
+        }
         return tuning.startCrossed().isEmpty() && !verification.isConfirmed()
                 ? text + "; THE GAIN DOES NOT SHOW AGAIN"
                 : text;
@@ -210,11 +216,11 @@ public final class TuningReport {
 
     private String sentence(@Nullable Estimate start, @Nullable Estimate found, @Nullable Estimate gain) {
         String values = goal.name() + " " + value(start) + " -> " + value(found);
-        if (gain == null) {
+        if (gain == null || (gain.isLowerBound() && gain.mean() < 0)) {
             return values;
         }
         String verb = gain.mean() >= 0 ? "gains " : "loses ";
-        return values + ", " + verb + ReportNumbers.gain(gain).replaceFirst("^[+-]", "");
+        return values + ", " + verb + ReportNumbers.gain(gain).replaceFirst("^(above )?[+-]", "$1");
     }
 
     private String value(@Nullable Estimate estimate) {
@@ -230,14 +236,18 @@ public final class TuningReport {
     }
 
     private Verdict banner() {
-        if (!tuning.failures().isEmpty()) {
+        if (!tuning.held()) {
             return Verdicts.failed("in " + tuning.failures().size() + " runs");
         } else if (!tuning.keepsBounds()) {
             return new Verdict(Tone.BAD, "the bounds are not met");
         }
-        return tuning.hasFound()
-                ? new Verdict(Tone.GOOD, "a better setting was found")
-                : new Verdict(Tone.PLAIN, "nothing better was found");
+        String outcome = tuning.hasFound() ? "a better setting was found" : "nothing better was found";
+        return tuning.failures().isEmpty()
+                ? new Verdict(tuning.hasFound() ? Tone.GOOD : Tone.PLAIN, outcome)
+                : new Verdict(
+                        Tone.WARNING,
+                        outcome + "; other settings are infeasible, because a check failed in "
+                                + ReportNumbers.counted(tuning.failures().size(), "run"));
     }
 
     private Chart chart(Estimate start) {

@@ -175,7 +175,13 @@ final class OnlineTuner implements Controller {
                     + LoadChanges.describe(before.throughput(), before.latencyMillis()));
             return;
         }
-        trial = new TuningTrial(change.get(), goal, underBacklog, config.gain(), before);
+        trial = new TuningTrial(
+                change.get(),
+                goal,
+                underBacklog,
+                config.gain(),
+                RuntimeFeature.TUNING_KEEPS_AVAILABILITY.isIn(runtimeRevision),
+                before);
         controls.note("trying " + text(change.get()));
         setChangeApplied(true, window, controls);
     }

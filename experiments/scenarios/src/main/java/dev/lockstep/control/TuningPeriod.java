@@ -21,6 +21,11 @@ final class TuningPeriod {
     private long pending;
     private double latencySum;
 
+    /** The operations that ended, and at least one for each window with an overdue one. */
+    private double decided;
+
+    private double servedInTime;
+
     TuningPeriod(String latencyMetric) {
         this.latencyMetric = latencyMetric;
     }
@@ -31,6 +36,11 @@ final class TuningPeriod {
         invoked += window.invoked();
         succeeded += window.succeeded();
         pending = window.pending();
+        window.successRatio().ifPresent(ratio -> {
+            long weight = Math.max(1, window.succeeded() + window.failed());
+            decided += weight;
+            servedInTime += ratio * weight;
+        });
         OptionalDouble latency = window.metric(latencyMetric);
         if (latency.isPresent()) {
             latencySum += latency.getAsDouble() * window.succeeded();
@@ -56,6 +66,16 @@ final class TuningPeriod {
     /** Returns whether latency reflects a backlog instead of the options. */
     boolean isUnbalanced() {
         return isOverloaded() || isDraining();
+    }
+
+    /** Returns whether a smaller fraction succeeded within the deadline than in another period, by three standard errors. */
+    boolean isLessAvailableThan(TuningPeriod other) {
+        if (decided == 0 || other.decided == 0) {
+            return false;
+        }
+        double pooled = (servedInTime + other.servedInTime) / (decided + other.decided);
+        double error = Math.sqrt(pooled * (1 - pooled) * (1 / decided + 1 / other.decided));
+        return other.servedInTime / other.decided - servedInTime / decided > 3 * error;
     }
 
     /** Three standard deviations of a Poisson count. */

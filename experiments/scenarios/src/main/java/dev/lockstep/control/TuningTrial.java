@@ -39,6 +39,7 @@ final class TuningTrial {
     private final TuningMetric goal;
     private final TuningMetric underBacklog;
     private final double minGain;
+    private final boolean keepsAvailability;
     private final SummaryStatistics gains = new SummaryStatistics();
     private TuningPeriod before;
     private @Nullable TuningPeriod trial;
@@ -60,7 +61,9 @@ final class TuningTrial {
             TuningMetric goal,
             TuningMetric underBacklog,
             double minGain,
+            boolean keepsAvailability,
             TuningPeriod before) {
+        this.keepsAvailability = keepsAvailability;
         this.change = change;
         this.goal = goal;
         this.underBacklog = underBacklog;
@@ -97,7 +100,15 @@ final class TuningTrial {
         gain = (overEarlier + overLater) / 2;
         loss = Math.max(0, -StrictMath.expm1(gain)) * (changed.windows() + (isAborted ? 0 : 1));
         evidence = metric.describe(earlier, changed);
-        if (metric != TuningMetric.LATENCY && Math.min(overEarlier, overLater) > DECISIVE) {
+        // the operations of an inherited backlog are late with any options
+        boolean isInherited = earlier.isUnbalanced() || changed.isDraining();
+        if (keepsAvailability
+                && !isInherited
+                && changed.isLessAvailableThan(earlier)
+                && changed.isLessAvailableThan(after)) {
+            evidence += ", with lower availability";
+            return Verdict.WORSE;
+        } else if (metric != TuningMetric.LATENCY && Math.min(overEarlier, overLater) > DECISIVE) {
             return Verdict.BETTER;
         } else if (metric != TuningMetric.SERVED && Math.abs(overEarlier - overLater) > DECISIVE) {
             evidence = "with the old options, " + metric.describe(earlier, after);

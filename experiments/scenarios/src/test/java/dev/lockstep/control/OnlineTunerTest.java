@@ -30,6 +30,7 @@ class OnlineTunerTest {
         Controller tuner = ControllerConfig.Tuning.defaults().create(RuntimeRevision.LATEST);
         final ToDoubleFunction<Model> throughput;
         Predicate<Map<String, String>> isValid = values -> true;
+        ToDoubleFunction<Model> availability = model -> 1;
         int second;
         int leader;
         long succeeded;
@@ -74,6 +75,8 @@ class OnlineTunerTest {
                         case "invoked", "succeeded" -> operations;
                         case "pending" -> Math.min(operations, 10);
                         case "metric" -> OptionalDouble.of(10_000.0 / Math.max(1, operations));
+                        case "failed" -> 0L;
+                        case "successRatio" -> OptionalDouble.of(availability.applyAsDouble(this));
                         case "groups" -> 1;
                         case "replicasOf" -> List.of(0, 1, 2);
                         case "leaderOf" -> OptionalInt.of(leader);
@@ -232,5 +235,15 @@ class OnlineTunerTest {
                         Scenario.fromYaml("{protocol: " + protocol + ", controllers: [{tuning: {" + fields + "}}]}"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aGainThatCostsAvailabilityIsRevertedFromRevisionSix() {
+        for (int revision : List.of(5, 6)) {
+            Model model = new Model(m -> peak(m.option("a"), 128));
+            model.tuner = ControllerConfig.Tuning.defaults().create(revision);
+            model.availability = m -> m.option("a") > 16 ? 0.9 : 1;
+            assertThat(model.run(600).count("kept") > 0).isEqualTo(revision == 5);
+        }
     }
 }

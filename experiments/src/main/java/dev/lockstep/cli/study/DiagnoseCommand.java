@@ -8,11 +8,14 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.report.DiagnosisPage;
 import dev.lockstep.report.DiagnosisReport;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
@@ -21,6 +24,7 @@ import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -42,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "Tries configuration changes and what-if scenarios (a CPU, NIC or disk twice as fast) with the",
             "same seeds and random numbers as the original. The default goal is higher throughput for",
             "closed-loop or overloaded workloads, and lower latency.p99 otherwise. The exit code is 1 if a",
-            "check fails; bottlenecks do not affect it."
+            "check fails in the unchanged scenario. A change that fails one is infeasible."
         })
 public final class DiagnoseCommand extends Subcommand {
 
@@ -92,6 +96,9 @@ public final class DiagnoseCommand extends Subcommand {
 
         private final BottleneckAnalysis analysis;
         private final SweepExecution execution;
+        private CheckSummary feasibleChecks = CheckSummary.EMPTY;
+        private boolean hasOriginalFailed;
+        private int infeasibleRuns;
 
         DiagnosisOutput(BottleneckAnalysis analysis, SweepExecution execution) {
             this.analysis = analysis;
@@ -101,6 +108,31 @@ public final class DiagnoseCommand extends Subcommand {
         @Override
         public void completed(SweepRun run) {
             analysis.completed(run);
+            if (run.result().held()) {
+                feasibleChecks = feasibleChecks.plus(run.result().checks());
+            } else if (run.cell().index() == 0) {
+                hasOriginalFailed = true;
+            } else {
+                infeasibleRuns++;
+            }
+        }
+
+        @Override
+        public SweepResult counted(SweepResult all) {
+            return hasOriginalFailed || all.held()
+                    ? all
+                    : new SweepResult(
+                            all.plan(),
+                            all.runs(),
+                            all.cells(),
+                            0,
+                            List.of(),
+                            all.fingerprint(),
+                            all.cpuSeconds(),
+                            all.undecided(),
+                            all.undecidedRuns(),
+                            all.leftOut(),
+                            feasibleChecks);
         }
 
         @Override
@@ -113,7 +145,13 @@ public final class DiagnoseCommand extends Subcommand {
 
         @Override
         public Summary summary(SweepResult result, double wallSeconds) {
-            return new DiagnosisReport(analysis.diagnosis()).summary();
+            Summary summary = new DiagnosisReport(analysis.diagnosis()).summary();
+            return hasOriginalFailed || infeasibleRuns == 0
+                    ? summary
+                    : summary.verdict(new Verdict(
+                            Tone.WARNING,
+                            "some changes are infeasible, because a check failed in " + infeasibleRuns
+                                    + " of their runs"));
         }
 
         @Override
@@ -135,6 +173,7 @@ public final class DiagnoseCommand extends Subcommand {
             json.put("runs", result.runs());
             json.put("complete", result.isComplete());
             json.put("failed", result.failed());
+            json.put("infeasibleRuns", infeasibleRuns);
             SweepLines.putChecks(json, result);
             json.put("wallSeconds", wallSeconds);
             json.put("cpuSeconds", result.cpuSeconds());

@@ -97,7 +97,7 @@ final class SweepSession {
         }
         session.studies(execution.plan().cells().stream().map(Cell::scenario).toList());
         long startNanos = System.nanoTime();
-        SweepResult result = execute(recorder);
+        SweepResult result = output.counted(execute(recorder));
         session.fingerprint(result.fingerprint());
         report(result, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
         if (shrink && !session.isInterrupted()) {

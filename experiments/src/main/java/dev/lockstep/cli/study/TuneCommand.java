@@ -32,9 +32,11 @@ import dev.lockstep.tuning.TuningPlan;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -57,7 +59,7 @@ import picocli.CommandLine.Parameters;
             "  lockstep tune my-raft.yaml --maximize saturation --threshold 'steady.p99<50ms'",
             "",
             "Steps are compared in runs paired by seed, and the result is validated on fresh seeds. The exit",
-            "code is 1 if no configuration meets the thresholds or a check fails."
+            "code is 1 if no configuration meets the thresholds or a check fails in the scenario or the result."
         })
 public final class TuneCommand extends Subcommand {
 
@@ -197,7 +199,7 @@ public final class TuneCommand extends Subcommand {
     private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
         ParameterEffects effects = tuner.effects();
         TuningReport text = new TuningReport(tuning, effects);
-        List<String> failures = failureLines(tuning.failures(), tuner.failedSettings());
+        List<String> failures = failureLines(tuning, tuner.failedSettings());
         if (session.isJson()) {
             Map<String, Object> object = new LinkedHashMap<>(text.toJson());
             object.put("runs", tuner.runs());
@@ -224,28 +226,39 @@ public final class TuneCommand extends Subcommand {
                     "--budget " + DurationText.format(tuning.plan().budget())
                             + " ended before the unchanged scenario was evaluated, so nothing was tuned");
         }
-        return tuning.failures().isEmpty() && tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
+        return tuning.held() && tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
     private static void printFailedVerdict(Tuning tuning, PrintStream out) {
-        if (!tuning.failures().isEmpty()) {
+        if (!tuning.held()) {
             out.println("A CHECK FAILED in " + tuning.failures().size() + " runs");
         }
     }
 
-    /** Writes the capsule of the first failure, and describes them all. */
-    private static List<String> failureLines(List<Capsule> failures, List<Setting> settings) {
+    /** Describes the failures of the scenario and the result, and the first of each other setting. Writes one capsule per setting. */
+    private static List<String> failureLines(Tuning tuning, List<Setting> settings) {
         List<String> lines = new ArrayList<>();
-        for (int i = 0; i < failures.size(); i++) {
-            Capsule capsule = failures.get(i);
-            lines.add("seed " + capsule.seed() + ": " + capsule.violation().text());
-            if (!settings.get(i).assignments().isEmpty()) {
-                lines.add("  with " + String.join(" ", settings.get(i).assignments()));
-            }
-            if (i == 0) {
-                lines.addAll(Failures.replayLines(capsule.write(Path.of(""))));
+        List<String> infeasible = new ArrayList<>();
+        Set<Setting> seen = new HashSet<>();
+        for (int i = 0; i < settings.size(); i++) {
+            Setting setting = settings.get(i);
+            Capsule capsule = tuning.failures().get(i);
+            String failure =
+                    "seed " + capsule.seed() + ": " + capsule.violation().text();
+            String changes = String.join(" ", setting.assignments());
+            boolean isFirst = seen.add(setting);
+            if (changes.isEmpty() || setting.equals(tuning.setting())) {
+                lines.addAll(changes.isEmpty() ? List.of(failure) : List.of(failure, "  with " + changes));
+                if (isFirst) {
+                    lines.addAll(Failures.replayLines(
+                            changes.isEmpty() ? capsule.write(Path.of("")) : capsule.write(Path.of(""), "result")));
+                }
+            } else if (isFirst) {
+                Path file = capsule.write(Path.of(""), "setting-" + seen.size());
+                infeasible.addAll(List.of("infeasible   " + changes, "  " + failure, "  capsule " + file));
             }
         }
+        lines.addAll(infeasible);
         return lines;
     }
 }

@@ -57,14 +57,15 @@ class SaturateCommandTest {
         assertThat(output.out)
                 .startsWith("saturate   scenario server\n")
                 .contains("bounds       succeeded>=95%\n")
-                .containsPattern("saturation   1,0[3-6]\\d\\.\\d ± [\\d.]+ operations/s: the highest offered load")
-                .contains("limited by   succeeded>=95%, with 3 of 3 seeds")
+                .containsPattern(
+                        "saturation   (9[89]|1,0[01])\\d\\.\\d ± [\\d.]+ operations/s: the highest offered load")
+                .contains("limited by   throughput near the offered load, with 3 of 3 seeds")
                 .containsPattern("maximum      (999|1,000)\\.\\d ± [\\d.]+ operations/s at an offered load of 1,\\d+")
                 .containsPattern(
-                        "optimal      99\\d\\.\\d ± [\\d.]+ operations/s at an offered load of 1,0\\d\\d: the highest")
+                        "optimal      9[89]\\d\\.\\d ± [\\d.]+ operations/s at an offered load of 9[89]\\d: the highest")
                 .containsPattern(
-                        "sustainable  (99\\d|1,000)\\.\\d ± [\\d.]+ operations/s or more in 80 % of the seconds")
-                .containsPattern("busiest node at 1,\\d+ operations/s: CPU (99|100)\\.\\d")
+                        "sustainable  (9[89]\\d|1,000)\\.\\d ± [\\d.]+ operations/s or more in 80 % of the seconds")
+                .containsPattern("busiest node at 9[89]\\d operations/s: CPU 9[89]\\.\\d")
                 .containsPattern("runs         \\d+ of 6 s virtual each, seeds 1..3;");
     }
 
@@ -98,6 +99,18 @@ class SaturateCommandTest {
         assertThat(saturate("--seeds", "1", "--threshold", "latency.p50<1us").out)
                 .contains("seed 1: even ")
                 .contains(" operations/s violate latency.p50<1us");
+    }
+
+    @Test
+    void aRunThatIsTooShortIsRefusedWithADurationThatWorks() {
+        String far = "--set=network.topology.mesh.delay=300ms";
+        Output output = saturate(far, "--set=duration=1s");
+
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.err).contains("duration=1s must be at least 3s");
+        assertThat(saturate(far, "--set=duration=500ms").exitCode).isEqualTo(2);
+        assertThat(saturate(far, "--set=duration=3s", "--seeds=1", "--most=300").exitCode)
+                .isZero();
     }
 
     @Test

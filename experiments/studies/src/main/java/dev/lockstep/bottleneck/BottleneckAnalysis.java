@@ -16,8 +16,12 @@ import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.ServiceLevel;
+import dev.lockstep.workload.LoadPeriods;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,10 +68,32 @@ public final class BottleneckAnalysis implements SweepSink {
     private final List<Finding> findings;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
     private final List<Tried> rejected = new ArrayList<>();
+
+    /** The service level of each run, by the name of its arm. */
+    private final Map<String, List<ServiceLevel>> service = new HashMap<>();
+
+    /** The first failed check of each arm that has one. */
+    private final Map<String, String> failures = new HashMap<>();
+
     private @Nullable PairedComparison comparison;
 
     /** A proposal that yields a valid scenario. */
-    private record Candidate(Finding finding, Proposal proposal, Scenario scenario) {}
+    private record Candidate(Finding finding, Proposal proposal, Scenario scenario) {
+
+        Tried withoutGain(@Nullable Difference difference, Effect effect, String reason) {
+            return difference == null
+                    ? new Tried(finding, proposal, null, null, null, effect, reason)
+                    : new Tried(
+                            finding,
+                            proposal,
+                            difference.other(),
+                            null,
+                            null,
+                            effect,
+                            reason,
+                            difference.otherEstimate().isLowerBound());
+        }
+    }
 
     private BottleneckAnalysis(Scenario scenario, Seeds seeds, Goal goal, String figure, List<Finding> findings) {
         this.scenario = scenario;
@@ -120,11 +146,15 @@ public final class BottleneckAnalysis implements SweepSink {
     }
 
     /**
-     * Returns the fraction of a run during which clients generate load, which is always positive. Utilization is
-     * measured relative to this period.
+     * Returns the fraction of a run during which clients generate load, which is always positive.
+     *
+     * @deprecated utilization metrics cover only the measurement window, so they need no correction
      */
+    @Deprecated
     public static double loadedShare(Scenario scenario) {
-        return ObservedRuns.loadedShare(scenario);
+        long nanos = LoadPeriods.of(scenario.workload(), Duration.ZERO, scenario.duration())
+                .nanosBetween(0, Long.MAX_VALUE);
+        return nanos == 0 ? 1 : nanos / (double) scenario.duration().toNanos();
     }
 
     private static List<Finding> findings(ObservedRuns observed) {
@@ -140,12 +170,23 @@ public final class BottleneckAnalysis implements SweepSink {
         candidates.forEach((name, candidate) -> arms.add(name, candidate.scenario()));
         SweepExecution execution = arms.prepare(seeds, workers);
         comparison = new PairedComparison(execution.plan());
+        service.clear();
         return execution;
     }
 
     @Override
     public void completed(SweepRun run) {
         compared().completed(run);
+        int index = run.cell().index();
+        String arm = index == 0 ? ORIGINAL : List.copyOf(candidates.keySet()).get(index - 1);
+        service.computeIfAbsent(arm, unseen -> new ArrayList<>())
+                .add(ServiceLevel.of(run.cell().scenario(), run.result()));
+        if (run.capsule() != null) {
+            failures.putIfAbsent(
+                    arm,
+                    run.capsule().violation().invariant() + " failed with seed "
+                            + run.result().seed());
+        }
     }
 
     /** Returns the diagnosis. Call after the execution from {@link #prepare} has completed. */
@@ -161,7 +202,9 @@ public final class BottleneckAnalysis implements SweepSink {
         tried.sort(Comparator.comparingDouble(Tried::meanGain).reversed());
         Double value =
                 differences.values().stream().findFirst().map(Difference::first).orElse(null);
-        return new Diagnosis(scenario, goal, seeds, value, findings, tried);
+        boolean isLowerBound = differences.values().stream()
+                .anyMatch(one -> one.firstEstimate().isLowerBound());
+        return new Diagnosis(scenario, goal, seeds, value, findings, tried, isLowerBound);
     }
 
     private void add(Finding finding, Proposal proposal) {
@@ -179,9 +222,36 @@ public final class BottleneckAnalysis implements SweepSink {
     }
 
     private Tried tried(Candidate candidate, @Nullable Difference difference) {
+        String arm = candidate.proposal().text();
+        String failure = failures.get(arm);
+        if (failure != null) {
+            return candidate.withoutGain(null, Effect.REFUSED, failure);
+        }
+        List<ServiceLevel> changed = service.getOrDefault(arm, List.of());
+        // an interrupted analysis has fewer runs of a proposal
+        List<ServiceLevel> original = service.getOrDefault(ORIGINAL, List.of()).stream()
+                .limit(changed.size())
+                .toList();
+        return ServiceLevel.loss(original, changed)
+                .map(loss -> candidate.withoutGain(difference, Effect.WORSE, loss))
+                .orElseGet(() -> onGoal(candidate, difference));
+    }
+
+    private Tried onGoal(Candidate candidate, @Nullable Difference difference) {
         Estimate gain = difference == null ? null : goal.gain(difference);
         if (difference == null || gain == null) {
-            return new Tried(candidate.finding(), candidate.proposal(), null, null, null, Effect.NOT_COMPARED, "");
+            return candidate.withoutGain(null, Effect.NOT_COMPARED, "");
+        }
+        boolean isOverBound = difference.firstEstimate().isLowerBound();
+        if (difference.otherEstimate().isLowerBound() || (isOverBound && (goal.isMaximized() || gain.mean() <= 0))) {
+            return candidate.withoutGain(
+                    difference,
+                    Effect.NOT_COMPARED,
+                    "a lower bound shows no gain; use a longer run, or maximize availability");
+        }
+        Estimate.Unreliable doubt = difference.difference().unreliable();
+        if (doubt != null) {
+            return candidate.withoutGain(difference, Effect.NOT_COMPARED, doubt.explanation());
         }
         Effect effect = !difference.isSignificant() || Math.abs(gain.mean()) < MIN_RELATIVE_GAIN
                 ? Effect.NOTHING
@@ -190,7 +260,7 @@ public final class BottleneckAnalysis implements SweepSink {
                 candidate.finding(),
                 candidate.proposal(),
                 difference.other(),
-                gain,
+                isOverBound ? gain.marked(Estimate.Bound.LOWER, null) : gain,
                 difference.probability(),
                 effect,
                 "");

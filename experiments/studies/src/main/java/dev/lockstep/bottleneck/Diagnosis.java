@@ -17,9 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param value the mean of the goal in the original scenario; null if it has no value
  * @param findings the findings, with those supported by evidence first
  * @param tried the evaluated proposals, in descending order of gain
+ * @param lowerBound whether {@code value} is only a lower bound
  */
 public record Diagnosis(
-        Scenario scenario, Goal goal, Seeds seeds, @Nullable Double value, List<Finding> findings, List<Tried> tried) {
+        Scenario scenario,
+        Goal goal,
+        Seeds seeds,
+        @Nullable Double value,
+        List<Finding> findings,
+        List<Tried> tried,
+        boolean lowerBound) {
 
     /** The minimum relative gain at which a proposal indicates a bottleneck. */
     public static final double LIMITING = 0.05;
@@ -27,6 +34,17 @@ public record Diagnosis(
     public Diagnosis {
         findings = List.copyOf(findings);
         tried = List.copyOf(tried);
+    }
+
+    /** Creates a diagnosis whose value is not a lower bound. */
+    public Diagnosis(
+            Scenario scenario,
+            Goal goal,
+            Seeds seeds,
+            @Nullable Double value,
+            List<Finding> findings,
+            List<Tried> tried) {
+        this(scenario, goal, seeds, value, findings, tried, false);
     }
 
     /**

@@ -6,10 +6,10 @@ public enum Effect {
     HELPED,
     /** The difference is not significant, or is smaller than 1%. */
     NOTHING,
-    /** The goal worsened significantly. */
+    /** The goal worsened significantly, or availability fell. */
     WORSE,
-    /** The proposal yields an invalid scenario. */
+    /** The proposal yields an invalid scenario, or fails a check. */
     REFUSED,
-    /** No comparison was possible, because the goal had no value or a check failed in too many runs. */
+    /** No comparison was possible, because the goal had no value or only a lower bound or an unreliable interval. */
     NOT_COMPARED
 }

@@ -8,7 +8,7 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
-import dev.lockstep.scenario.RunResult;
+import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
 import java.util.List;
@@ -35,15 +35,15 @@ final class EnvironmentRules {
         if (!(scenario.workload() instanceof ClosedLoop loop) || 2L * loop.outstanding() > MAX_IN_FLIGHT) {
             return Optional.empty();
         }
-        double latency = observed.mean(run -> run.latency().meanMillis());
-        double throughput = observed.mean(run -> run.operationsPerSecond());
+        double latency = observed.measure("latencyMeanMillis").orElse(0);
+        double throughput = observed.measure("operationsPerSecond").orElse(0);
         long inFlight = (long) scenario.clients() * loop.outstanding();
         boolean neverThinks = loop.thinkTime().nanos().mean() == 0;
         String evidence = String.format(
                 Locale.ROOT,
-                "%,d operations are in flight at %,.2f ms each: %s %,.0f operations/s, and %,.0f were measured",
+                "%,d operations are in flight at %s ms each: %s %,.0f operations/s, and %,.0f were measured",
                 inFlight,
-                latency,
+                latency == 0 ? "0.00" : observed.text("latencyMeanMillis"),
                 neverThinks ? "Little's law predicts" : "ignoring think time, Little's law predicts",
                 latency == 0 ? 0 : inFlight * MILLIS_PER_SECOND / latency,
                 throughput);
@@ -98,7 +98,7 @@ final class EnvironmentRules {
         }
         OptionalDouble outage = observed.measure(Availability.DOWNTIME);
         String evidence = outage.isPresent()
-                ? String.format(Locale.ROOT, "clients saw %,.2f s of downtime on average", outage.getAsDouble())
+                ? "clients saw " + observed.text(Availability.DOWNTIME) + " s of downtime on average"
                 : "faults took effect, but downtime was not measured";
         return Optional.of(new Finding(
                 "faults", true, evidence, List.of(Proposal.whatIf("no faults", "faults=[]", "randomFaults=null"))));
@@ -113,26 +113,31 @@ final class EnvironmentRules {
             return Optional.empty();
         }
         double waiting = observed.mean(run -> run.operations().pending());
-        double served = observed.mean(RunResult::operationsPerSecond);
+        double served = observed.measure("operationsPerSecond").orElse(0);
+        double offered = observed.mean(run -> OfferedLoad.perSecond(observed.scenario(), run));
         String evidence = String.format(
                 Locale.ROOT,
                 "offered load was %,.0f operations/s and throughput %,.0f (%.1f %%); %,.0f operations were pending at the end",
-                served / Math.max(1e-9, observed.succeededShare()),
+                offered,
                 served,
-                PERCENT * observed.succeededShare(),
+                offered == 0 ? 0 : PERCENT * served / offered,
                 waiting);
         return Optional.of(new Finding("overload", true, evidence, List.of()));
     }
 
     /** Detects tail latency far above the median. This is a symptom that other rules explain. */
     static Optional<Finding> longTail(ObservedRuns observed) {
-        double median = observed.mean(run -> run.latency().p50Millis());
-        double tail = observed.mean(run -> run.latency().p99Millis());
+        double median = observed.measure("latencyP50Millis").orElse(0);
+        double tail = observed.measure("latencyP99Millis").orElse(0);
         if (median == 0 || tail <= LONG_TAIL * median) {
             return Optional.empty();
         }
         String evidence = String.format(
-                Locale.ROOT, "p99 latency is %,.2f ms, %.1f times the median of %,.2f ms", tail, tail / median, median);
+                Locale.ROOT,
+                "p99 latency is %s ms, %.1f times the median of %s ms",
+                observed.text("latencyP99Millis"),
+                tail / median,
+                observed.text("latencyP50Millis"));
         return Optional.of(new Finding("long tail", true, evidence, List.of()));
     }
 }

@@ -35,8 +35,10 @@ final class HardwareRules {
         Utilization replicas = Utilization.ofReplicas(observed, NodeUse::cpu);
         boolean isHigh = use.isHigh() || replicas.isHigh();
         Machines machines = observed.scenario().machines();
-        double inbox = observed.mean(run ->
-                run.nodes().stream().mapToDouble(NodeUse::meanInbox).max().orElse(0));
+        double inbox = observed.mean(run -> Utilization.nodes(run).stream()
+                .mapToDouble(NodeUse::meanInbox)
+                .max()
+                .orElse(0));
         String evidence = use.text("CPU", "was busy")
                 + (machines == null ? "" : "; " + replicas.text("replica", "used a core"))
                 + String.format(Locale.ROOT, "; its inbox held %,.1f messages on average", inbox);

@@ -1,13 +1,16 @@
 package dev.lockstep.bottleneck;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Tunable;
+import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
@@ -32,10 +35,10 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
         return runs.stream().mapToDouble(metric).average().orElse(0);
     }
 
-    /** Returns the mean of a protocol-specific metric over the runs that have it, or empty if none does. */
+    /** Returns the mean of a metric over the runs that have it, or empty if none does. */
     OptionalDouble measure(String name) {
         return runs.stream()
-                .map(run -> run.measures().get(name))
+                .map(run -> MetricValues.of(run).get(name))
                 .filter(Objects::nonNull)
                 .mapToDouble(Number::doubleValue)
                 .average();
@@ -63,28 +66,22 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
         return arePlanned && runs.stream().flatMap(run -> run.faults().stream()).anyMatch(FaultWindow::hadEffect);
     }
 
-    /** Returns the fraction of the run during which clients invoke operations, which is always positive. */
-    double loadedShare() {
-        return loadedShare(scenario);
-    }
-
-    static double loadedShare(Scenario scenario) {
-        Duration end = scenario.duration();
-        Duration stop = scenario.workload().stop();
-        Duration loaded = (stop == null || stop.compareTo(end) > 0 ? end : stop)
-                .minus(scenario.workload().start());
-        return loaded.isNegative() || loaded.isZero() ? 1 : loaded.toNanos() / (double) end.toNanos();
-    }
-
-    /** Returns the fraction of invoked operations that succeeded within the run. */
-    double succeededShare() {
-        return mean(run -> run.operations().invoked() == 0
-                ? 1
-                : (double) run.operations().succeeded() / run.operations().invoked());
+    /** Formats the mean of a metric that the runs have, as "above X" if it is a lower bound in any of them. */
+    String text(String name) {
+        boolean isLowerBound =
+                runs.stream().anyMatch(run -> MetricValues.of(run).get(name) instanceof LowerBound);
+        return (isLowerBound ? "above " : "")
+                + NumberFormats.fixed(measure(name).orElseThrow(), 2);
     }
 
     /** Returns whether the offered load of an open-loop workload exceeds the throughput. */
     boolean isOverloaded() {
-        return scenario.workload().isOpen() && succeededShare() < MIN_SUCCESS_RATIO;
+        return scenario.workload().isOpen()
+                && (measure("succeededShare").orElse(1) < MIN_SUCCESS_RATIO
+                        || 2
+                                        * runs.stream()
+                                                .filter(run -> OfferedLoad.exceedsThroughput(scenario, run))
+                                                .count()
+                                > runs.size());
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param probability the p-value of the difference, Holm-adjusted for the number of proposals; null if {@code gain} is
  *     null
  * @param effect the measured effect
- * @param reason why the change is invalid; empty if it is valid
+ * @param reason why the change is invalid, harmful or not comparable; otherwise empty
+ * @param lowerBound whether {@code value} is only a lower bound
  */
 public record Tried(
         Finding finding,
@@ -23,7 +24,20 @@ public record Tried(
         @Nullable Estimate gain,
         @Nullable Double probability,
         Effect effect,
-        String reason) {
+        String reason,
+        boolean lowerBound) {
+
+    /** Creates a result whose value is not a lower bound. */
+    public Tried(
+            Finding finding,
+            Proposal proposal,
+            @Nullable Double value,
+            @Nullable Estimate gain,
+            @Nullable Double probability,
+            Effect effect,
+            String reason) {
+        this(finding, proposal, value, gain, probability, effect, reason, false);
+    }
 
     /** Returns the name of the bottleneck that the proposal addresses. */
     public String limit() {

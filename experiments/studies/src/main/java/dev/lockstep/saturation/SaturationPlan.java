@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds, double precision, double mostRate) {
 
-    /** The default success bound, which requires nearly all operations to succeed before the run ends. */
+    /** The default success bound, which requires nearly all requests to succeed, apart from those in flight. */
     public static final String MOST_SUCCEED = "succeeded>=95%";
 
     /** The lower limit of the search, as a fraction of the starting rate. */

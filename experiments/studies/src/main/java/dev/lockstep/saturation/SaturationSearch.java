@@ -55,6 +55,7 @@ public final class SaturationSearch {
      * Runs the search and measures the load curve around the saturation rate.
      *
      * @throws SaturationFailedException if a check fails in a run
+     * @throws dev.lockstep.data.InvalidInputException if the run is too short for its measurement window
      */
     public Saturation run() {
         List<Found> found = findAll();
@@ -68,6 +69,7 @@ public final class SaturationSearch {
      * Finds the saturation point of each seed, without measuring the load curve.
      *
      * @throws SaturationFailedException if a check fails in a run
+     * @throws dev.lockstep.data.InvalidInputException if the run is too short for its measurement window
      */
     public List<SeedSaturation> seeds() {
         return findAll().stream().map(Found::seed).toList();
@@ -116,6 +118,10 @@ public final class SaturationSearch {
                     tried.add(step);
                     crossed.add(probe.violated());
                     count(probe.run());
+                    // At other rates, an empty window means overload or too few arrivals.
+                    if (step == guess && guess > plan.firstStep()) {
+                        probe.requireWindow();
+                    }
                     return probe.passes();
                 });
         int broken = tried.indexOf(frontier.firstFailing());

@@ -127,7 +127,7 @@ final class CapacityExperiment {
             CapacityExperiment experiment = new CapacityExperiment(plan, trial, cluster);
             experiment.record(Criterion.THROUGHPUT.at(nodes), experiment.rampUp(true));
         }
-        SteadyExperiment.scale(plan, trial, cluster);
+        trial.averageOverPlacements(cluster, placed -> SteadyExperiment.scale(plan, placed, cluster));
     }
 
     private void record(Criterion criterion, List<Step> steps) {

@@ -4,11 +4,9 @@ import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,7 +48,7 @@ final class LoadedCrashExperiment {
                 .duration(crash.plus(observed))
                 .build();
         ServiceMonitor monitor = new ServiceMonitor(schedule.deadline(), scenario.duration());
-        Run run = Runner.prepare(scenario, trial.seed, List.of(monitor));
+        Run run = trial.prepare(scenario, monitor);
         RunResult result = trial.runUntil(run, () -> monitor.recovery(crash).isPresent());
         if (!result.held()) {
             trial.put(Criterion.LOADED_RECOVERY, null, Trial.CHECK_FAILED);

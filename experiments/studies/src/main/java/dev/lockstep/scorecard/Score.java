@@ -49,10 +49,14 @@ public record Score(
      */
     public @Nullable Estimate estimate() {
         boolean isFraction = criterion.unit().equals(Criterion.PERCENT);
-        return values.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)
-                ? null
-                : Estimate.ofMetric(
-                        isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER, statistics(values.values()));
+        if (values.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)) {
+            return null;
+        }
+        Estimate estimate =
+                Estimate.ofMetric(isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER, statistics(values.values()));
+        // a throughput below the peak was still measured, so it keeps its interval
+        boolean isCensored = isLowerBound && !criterion.unit().equals(Criterion.THROUGHPUT.unit());
+        return isCensored ? estimate.marked(Estimate.Bound.LOWER, null) : estimate;
     }
 
     /**

@@ -171,6 +171,10 @@ public final class ScorecardBuilder {
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
 
         contenders.forEach(contender -> notes.addAll(contender.notes(sizes)));
+        if (scenarios.stream().anyMatch(scenario -> LeaderPlacements.count(scenario) > 1)) {
+            notes.add(
+                    "latency and costs are means over the regions of the first leader; in other rows, its region varies with the seed");
+        }
         if (contenders.stream().map(Contender::capabilities).anyMatch(Capabilities::hasOpaqueMessages)) {
             notes.add(
                     "a whole server's messages are TCP segments, its CPU time is modeled, and options.client.connections limits its peak throughput");

@@ -2,9 +2,9 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.measure.StaleReads;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ProlongedRuns;
 import java.time.Duration;
@@ -36,12 +36,16 @@ final class SteadyExperiment {
     private SteadyExperiment() {}
 
     static void run(ScorecardPlan plan, Trial trial) {
+        trial.averageOverPlacements(trial.contender.scenario(), placed -> measure(plan, placed));
+    }
+
+    private static void measure(ScorecardPlan plan, Trial trial) {
         Scenario cluster =
                 trial.scenario("steady").checks(trial.contender.checks()).build();
         Duration length = plan.schedule().steadyLength();
         Scenario scenario = loaded(cluster, plan, length);
         StaleReads staleReads = new StaleReads(scenario.initialRecords());
-        Run run = Runner.prepare(scenario, trial.seed, List.of(staleReads));
+        Run run = trial.prepare(scenario, staleReads);
         RunResult result = trial.run(run);
         boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
         if (!held || result.operations().succeeded() == 0) {
@@ -58,9 +62,10 @@ final class SteadyExperiment {
         String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
         STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
         trial.staleness = staleReads.staleness();
-        if (result.operations().succeeded() < SUSTAINED * result.operations().invoked()) {
-            trial.notes.add(trial.contender.name() + " does not sustain the offered load, so its latency and costs"
-                    + " are those of the operations that succeeded");
+        if (OfferedLoad.exceedsThroughput(scenario, result)
+                || metrics.getOrDefault("succeededShare", 1).doubleValue() < SUSTAINED) {
+            trial.notes.add(trial.contender.name()
+                    + " does not sustain the offered load, so its latency depends on the length of the run");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one protocol in one experiment with one seed, and the values that they yield. Used by one thread at a time. */
@@ -46,7 +48,15 @@ final class Trial {
     @Nullable
     Violation realViolation;
 
+    /** The index among the {@link LeaderPlacements}. */
+    private final long placement;
+
     Trial(Contender contender, long seed) {
+        this(contender, seed, seed);
+    }
+
+    private Trial(Contender contender, long seed, long placement) {
+        this.placement = placement;
         this.contender = contender;
         this.seed = seed;
     }
@@ -56,8 +66,29 @@ final class Trial {
         return contender.scenario().toBuilder().name(contender.name() + "-" + experiment);
     }
 
+    /** Repeats an experiment for each placement of a cluster. A criterion gets their mean, unless one of them lacks it. */
+    void averageOverPlacements(Scenario cluster, Consumer<Trial> experiment) {
+        int count = LeaderPlacements.count(cluster);
+        for (int index = 0; index < count; index++) {
+            Trial part = new Trial(contender, seed, index);
+            experiment.accept(part);
+            part.values.forEach((criterion, value) -> values.merge(criterion, value / count, Double::sum));
+            part.absent.forEach((criterion, reason) ->
+                    absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
+            runs.addAll(part.runs);
+            lowerBounds.addAll(part.lowerBounds);
+            notes.addAll(part.notes);
+            staleness = staleness.plus(part.staleness);
+        }
+        values.keySet().removeAll(absent.keySet());
+    }
+
+    Run prepare(Scenario scenario, Observer... observers) {
+        return Runner.prepare(LeaderPlacements.at(placement, scenario), seed, List.of(observers));
+    }
+
     RunResult run(Scenario scenario, Observer... observers) {
-        return run(Runner.prepare(scenario, seed, List.of(observers)));
+        return run(prepare(scenario, observers));
     }
 
     RunResult run(Run run) {
@@ -84,6 +115,9 @@ final class Trial {
             absent.put(criterion, whyAbsent);
         } else {
             values.put(criterion, value.doubleValue());
+            if (value instanceof LowerBound) {
+                lowerBounds.add(criterion);
+            }
         }
     }
 

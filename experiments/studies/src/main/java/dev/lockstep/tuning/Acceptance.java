@@ -16,6 +16,8 @@ final class Acceptance {
     /** The fraction of the minimum gain that counts as no difference. */
     private static final double NEGLIGIBLE = 0.2;
 
+    private static final String UNKNOWN_GAIN = "a lower bound shows no gain";
+
     private final Goal goal;
     private final double minGain;
     private final AlphaSpending levels = new AlphaSpending();
@@ -56,11 +58,13 @@ final class Acceptance {
      * may lose a fifth of the minimum gain, or the minimum gain if the loss is not significant.
      */
     Decision simplify(Evaluation reference, Evaluation best, Evaluation simpler) {
-        Estimate gain = gain(best, simpler);
+        Estimate gain = goal.gain(best, simpler);
         if (!simpler.meetsBounds()) {
             return new Decision(Verdict.REVERTED, describeViolations(simpler), gain, null);
         } else if (!simpler.hasValues()) {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
+        } else if (simpler.isLowerBound()) {
+            return new Decision(Verdict.REVERTED, UNKNOWN_GAIN, null, null);
         }
         Difference difference = Difference.of(goal.name(), "", reference.values(), simpler.values());
         double tolerance = (difference.isSignificant() ? NEGLIGIBLE : 1) * minGain * Math.abs(difference.first());
@@ -71,12 +75,15 @@ final class Acceptance {
 
     /** Decides on the goal, when the best setting meets all bounds. The candidate must meet them too. */
     private Decision improve(Evaluation best, Evaluation candidate) {
-        Estimate gain = gain(best, candidate);
+        Estimate gain = goal.gain(best, candidate);
         if (!candidate.meetsBounds()) {
             return new Decision(Verdict.REVERTED, describeViolations(candidate), gain, null);
         }
         if (!candidate.hasValues()) {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
+        }
+        if (best.isLowerBound() || candidate.isLowerBound()) {
+            return withLowerBound(best, candidate, gain);
         }
         Difference difference = Difference.of(goal.name(), "", best.values(), candidate.values());
         return test(difference, goal.better(difference.difference().mean()), gain, "");
@@ -84,7 +91,7 @@ final class Acceptance {
 
     /** Decides on the amount of violation alone, while the best setting violates a bound. */
     private Decision repair(Evaluation best, Evaluation candidate) {
-        Estimate gain = gain(best, candidate);
+        Estimate gain = goal.gain(best, candidate);
         if (!candidate.hasValues()) {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
         }
@@ -116,11 +123,14 @@ final class Acceptance {
         return new Decision(isEnough && isSignificant ? Verdict.KEPT : Verdict.REVERTED, reason, gain, level);
     }
 
-    /** Returns the relative gain, or null if it is undefined. */
-    private @Nullable Estimate gain(Evaluation best, Evaluation candidate) {
-        return best.hasValues() && candidate.hasValues()
-                ? goal.gain(Difference.of(goal.name(), "", best.values(), candidate.values()))
-                : null;
+    /** A lower bound shows no gain, but serving more requests is a step towards an exact value. */
+    private Decision withLowerBound(Evaluation best, Evaluation candidate, @Nullable Estimate gain) {
+        if (best.isLowerBound() && ServiceLevel.rises(best.service(), candidate.service())) {
+            return new Decision(Verdict.KEPT, "serves more requests", gain, null);
+        }
+        return gain != null && gain.mean() >= minGain
+                ? new Decision(Verdict.KEPT, "below the lower bound", gain, null)
+                : new Decision(Verdict.REVERTED, UNKNOWN_GAIN, gain, null);
     }
 
     private static String describeViolations(Evaluation candidate) {

@@ -16,15 +16,29 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
  *     {@link dev.lockstep.threshold.Thresholds#excess}
  * @param violated the number of seeds that violated each bound, for the violated bounds only
  * @param failures the capsules of the runs in which a check failed
+ * @param service how well each run served its clients
+ * @param isLowerBound whether the goal is only a lower bound in some run
  */
 record Evaluation(
-        List<Double> values, List<Double> excesses, SortedMap<String, Integer> violated, List<Capsule> failures) {
+        List<Double> values,
+        List<Double> excesses,
+        SortedMap<String, Integer> violated,
+        List<Capsule> failures,
+        List<ServiceLevel> service,
+        boolean isLowerBound) {
 
     Evaluation {
         values = List.copyOf(values);
         excesses = List.copyOf(excesses);
         violated = ImmutableSortedMap.copyOfSorted(violated);
         failures = List.copyOf(failures);
+        service = List.copyOf(service);
+    }
+
+    /** Creates an evaluation with exact values and no clients. */
+    Evaluation(
+            List<Double> values, List<Double> excesses, SortedMap<String, Integer> violated, List<Capsule> failures) {
+        this(values, excesses, violated, failures, List.of(), false);
     }
 
     /** Returns whether every seed met all bounds. */
@@ -46,7 +60,7 @@ record Evaluation(
     Estimate value() {
         SummaryStatistics sample = new SummaryStatistics();
         values.forEach(sample::addValue);
-        return Estimate.ofMetric(Metric.Unit.NUMBER, sample);
+        return Estimate.ofMetric(Metric.Unit.NUMBER, sample).marked(isLowerBound ? Estimate.Bound.LOWER : null, null);
     }
 
     /** Returns the mean amount by which a run violates the bounds. */

@@ -103,6 +103,22 @@ public record Goal(
                 halfWidth == null ? null : (Double) (halfWidth / base));
     }
 
+    /** Returns the relative gain of one setting over another, or null if it is unknown. Over a lower bound, it is one too. */
+    @Nullable
+    Estimate gain(Evaluation before, Evaluation after) {
+        Estimate gain =
+                isComparable(before, after) ? gain(Difference.of(name, "", before.values(), after.values())) : null;
+        return gain != null && before.isLowerBound() ? gain.marked(Estimate.Bound.LOWER, null) : gain;
+    }
+
+    /** Returns whether the values of two settings can prove that the second is better. */
+    boolean isComparable(Evaluation before, Evaluation after) {
+        return before.isMeasured()
+                && after.isMeasured()
+                && !after.isLowerBound()
+                && !(isMaximized && before.isLowerBound());
+    }
+
     /** Returns the improvement that a difference represents, negating it for a minimized goal. */
     double better(double difference) {
         return Grader.gain(isMaximized, difference);

@@ -32,18 +32,30 @@ final class ProbeSelection {
 
     /** Adds or replaces the result of a setting; null for an invalid one. */
     void observe(Setting setting, @Nullable Evaluation result) {
-        boolean isFeasible = result != null && result.isMeasured() && result.meetsBounds();
+        boolean isUsable = result != null && result.isMeasured() && !lowersService(result);
+        boolean isFeasible = result != null && isUsable && result.meetsBounds();
         feasibility.put(
                 setting,
                 new Observation(
                         space.coordinates(setting),
                         isFeasible ? 1 : -1,
                         result == null ? 1 : Math.max(1, result.seeds())));
-        if (result != null && result.isMeasured()) {
+        if (result != null && isUsable) {
             measured.put(setting, result);
         } else {
             measured.remove(setting);
         }
+    }
+
+    private boolean lowersService(Evaluation result) {
+        Evaluation start = measured.get(Setting.START);
+        if (start == null) {
+            return false;
+        }
+        // a probe has its own seed, so it cannot be paired
+        return result.seeds() == start.seeds()
+                ? ServiceLevel.loss(start.service(), result.service()).isPresent()
+                : result.service().stream().anyMatch(run -> run.isBelowAll(start.service()));
     }
 
     boolean hasObserved(Setting setting) {
@@ -69,6 +81,8 @@ final class ProbeSelection {
             return first.meetsBounds();
         } else if (!first.meetsBounds()) {
             return first.meanExcess() < (1 - gain) * second.meanExcess();
+        } else if (first.isLowerBound() != second.isLowerBound()) {
+            return second.isLowerBound();
         }
         double base = second.value().mean();
         return goal.better(first.value().mean() - base) > gain * Math.abs(base);

@@ -105,6 +105,8 @@ final class RunEvaluator implements Evaluator {
         private final List<Double> excesses = new ArrayList<>();
         private final SortedMap<String, Integer> violated = new TreeMap<>();
         private final List<Capsule> failures = new ArrayList<>();
+        private final List<ServiceLevel> service = new ArrayList<>();
+        private boolean isLowerBound;
 
         Tally(Scenario scenario) {
             this.scenario = scenario;
@@ -121,10 +123,12 @@ final class RunEvaluator implements Evaluator {
             bounds.crossed().forEach(bound -> violated.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));
             values.add(measure.value(result).orElse(Double.NaN));
+            service.add(ServiceLevel.of(scenario, result));
+            isLowerBound |= measure.isLowerBound(result);
         }
 
         Evaluation evaluation() {
-            return new Evaluation(values, excesses, violated, failures);
+            return new Evaluation(values, excesses, violated, failures, service, isLowerBound);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.tuning;
 
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.saturation.SaturationFailedException;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SaturationSearch;
@@ -8,13 +10,15 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates a setting by finding its saturation rate for each seed. */
+/** Evaluates a setting by finding its saturation rate for each seed, and its service level at the scenario's rate. */
 final class SaturationEvaluator implements Evaluator {
 
     private final TuningPlan plan;
@@ -22,6 +26,7 @@ final class SaturationEvaluator implements Evaluator {
     private final int workers;
     private final SearchBudget budget;
     private final SweepSink sink;
+    private final Evaluator atOwnRate;
 
     SaturationEvaluator(TuningPlan plan, ScenarioTree source, int workers, SearchBudget budget, SweepSink sink) {
         this.plan = plan;
@@ -29,6 +34,8 @@ final class SaturationEvaluator implements Evaluator {
         this.workers = workers;
         this.budget = budget;
         this.sink = sink;
+        ThresholdMeasure throughput = ThresholdMeasure.of(Goal.SATURATION, "throughput", MetricRegistry.common());
+        this.atOwnRate = new RunEvaluator(plan, source, throughput, workers, budget, sink);
     }
 
     @Override
@@ -39,6 +46,12 @@ final class SaturationEvaluator implements Evaluator {
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
         SaturationPlan saturation = plan.saturation(setting.applyTo(source), seeds);
+        Evaluation own = atOwnRate.evaluate(setting, seeds);
+        if (own == null) {
+            return null;
+        } else if (!own.failures().isEmpty()) {
+            return new Evaluation(List.of(), List.of(), new TreeMap<>(), own.failures());
+        }
         List<Double> rates = new ArrayList<>();
         try (SearchBudget.ActiveRuns active = budget.watch(() -> {})) {
             ProgressListener counting = (runs, guess, events) -> active.ended(0);
@@ -54,7 +67,13 @@ final class SaturationEvaluator implements Evaluator {
             return null;
         } catch (SaturationFailedException e) {
             return new Evaluation(List.of(), List.of(), new TreeMap<>(), List.of(e.capsule()));
+        } catch (InvalidInputException tooShort) {
+            if (setting.changes().isEmpty()) {
+                throw tooShort;
+            }
+            rates.addAll(Collections.nCopies(seeds.count(), Double.NaN));
         }
-        return new Evaluation(rates, rates.stream().map(rate -> 0.0).toList(), new TreeMap<>(), List.of());
+        return new Evaluation(
+                rates, rates.stream().map(rate -> 0.0).toList(), new TreeMap<>(), List.of(), own.service(), false);
     }
 }

@@ -9,7 +9,9 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for a better setting of a scenario and validates it on fresh seeds. An instance can be used once. */
@@ -150,8 +152,8 @@ public final class Tuner {
     }
 
     private Tuning result(TuningSearch search, Tuning.Ending ending) {
+        Verification verification = search.setting().changes().isEmpty() ? null : verify(search);
         boolean hasFound = !search.setting().changes().isEmpty();
-        Verification verification = hasFound ? verify(search.setting()) : null;
         Evaluation best = search.best();
         return new Tuning(
                 plan,
@@ -160,26 +162,32 @@ public final class Tuner {
                 search.steps(),
                 search.setting(),
                 value(best),
-                hasFound ? gain(search.start(), best) : null,
+                hasFound ? plan.goal().gain(search.start(), best) : null,
                 List.copyOf(best.violated().keySet()),
                 verification,
                 ending,
-                evaluator.failures());
+                evaluator.failures(),
+                Collections.disjoint(evaluator.failedSettings(), List.of(Setting.START, search.setting())));
     }
 
-    private @Nullable Verification verify(Setting setting) {
+    private @Nullable Verification verify(TuningSearch search) {
         Seeds fresh = plan.seeds().others();
         Evaluation start = evaluator.evaluate(Setting.START, fresh);
-        Evaluation found = start == null ? null : evaluator.evaluate(setting, fresh);
+        Evaluation found = start == null ? null : evaluator.evaluate(search.setting(), fresh);
         if (start == null || found == null || start.seeds() != found.seeds()) {
             return null;
         }
-        boolean isComparable = start.hasValues() && found.hasValues();
+        Optional<String> loss = ServiceLevel.loss(start.service(), found.service());
+        if (loss.isPresent() && found.failures().isEmpty()) {
+            search.withdraw("on held-out seeds, the setting " + loss.get());
+            return null;
+        }
+        boolean isComparable = plan.goal().isComparable(start, found);
         return new Verification(
                 fresh.text(),
                 value(start),
                 value(found),
-                gain(start, found),
+                plan.goal().gain(start, found),
                 isComparable ? Difference.of(plan.goal().name(), "", start.values(), found.values()) : null,
                 List.copyOf(found.violated().keySet()));
     }
@@ -201,12 +209,6 @@ public final class Tuner {
                 null,
                 ending,
                 evaluator.failures());
-    }
-
-    private @Nullable Estimate gain(Evaluation start, Evaluation found) {
-        return start.hasValues() && found.hasValues()
-                ? plan.goal().gain(Difference.of(plan.goal().name(), "", start.values(), found.values()))
-                : null;
     }
 
     private static @Nullable Estimate value(Evaluation evaluation) {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param verification the comparison repeated on fresh seeds; null if nothing was found or the search was interrupted
  * @param ending the reason why the search ended
  * @param failures the capsules of the runs in which a check failed
+ * @param held whether no check failed in the original scenario or with the best setting; other failures only make their setting
+ *     infeasible
  */
 public record Tuning(
         TuningPlan plan,
@@ -32,13 +34,42 @@ public record Tuning(
         List<String> crossed,
         @Nullable Verification verification,
         Ending ending,
-        List<Capsule> failures) {
+        List<Capsule> failures,
+        boolean held) {
 
     public Tuning {
         startCrossed = List.copyOf(startCrossed);
         steps = List.copyOf(steps);
         crossed = List.copyOf(crossed);
         failures = List.copyOf(failures);
+    }
+
+    /** Creates a result in which every failure counts. */
+    public Tuning(
+            TuningPlan plan,
+            @Nullable Estimate start,
+            List<String> startCrossed,
+            List<Step> steps,
+            Setting setting,
+            @Nullable Estimate found,
+            @Nullable Estimate gain,
+            List<String> crossed,
+            @Nullable Verification verification,
+            Ending ending,
+            List<Capsule> failures) {
+        this(
+                plan,
+                start,
+                startCrossed,
+                steps,
+                setting,
+                found,
+                gain,
+                crossed,
+                verification,
+                ending,
+                failures,
+                failures.isEmpty());
     }
 
     /** The reason why a search ended. */

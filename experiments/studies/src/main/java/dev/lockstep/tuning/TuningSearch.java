@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,14 +89,24 @@ final class TuningSearch {
         Move move = modelMove(candidate);
         Evaluation evaluation = measure(move, candidate);
         if (evaluation != null) {
-            apply(move, candidate, evaluation, acceptance.decide(best, evaluation));
+            apply(move, candidate, evaluation, () -> acceptance.decide(best, evaluation));
         }
         return evaluation;
     }
 
     /** Lists a probe in which a check failed among the steps. */
     void recordFailedProbe(Setting probe, Evaluation evaluation) {
+        seen.add(probe);
         recordFailure(modelMove(probe), evaluation);
+    }
+
+    /** Returns to the original scenario, because the best setting did not pass its validation. */
+    void withdraw(String reason) {
+        apply(
+                new Move("setting", "step " + bestStep, "original"),
+                Setting.START,
+                start,
+                () -> new Acceptance.Decision(Verdict.KEPT, reason, null, null));
     }
 
     private Move modelMove(Setting candidate) {
@@ -134,7 +145,7 @@ final class TuningSearch {
         Move move = new Move(parameter.path(), setting.value(parameter), parameter.start());
         Evaluation evaluation = measure(move, simpler);
         if (evaluation != null) {
-            apply(move, simpler, evaluation, acceptance.simplify(reference, best, evaluation));
+            apply(move, simpler, evaluation, () -> acceptance.simplify(reference, best, evaluation));
         }
         return steps.get(steps.size() - 1).verdict();
     }
@@ -195,7 +206,7 @@ final class TuningSearch {
     /** Tries a step, and returns whether it was accepted. */
     private boolean attempt(Move move, Setting candidate) {
         Evaluation evaluation = measure(move, candidate);
-        return evaluation != null && apply(move, candidate, evaluation, acceptance.decide(best, evaluation));
+        return evaluation != null && apply(move, candidate, evaluation, () -> acceptance.decide(best, evaluation));
     }
 
     /** Runs a step. If that yields no result to decide on, records the step and returns null. */
@@ -219,7 +230,11 @@ final class TuningSearch {
         return evaluation;
     }
 
-    private boolean apply(Move move, Setting candidate, Evaluation evaluation, Acceptance.Decision decision) {
+    private boolean apply(Move move, Setting candidate, Evaluation evaluation, Supplier<Acceptance.Decision> onGoal) {
+        // Losses are relative to the original scenario, so that they cannot add up.
+        Acceptance.Decision decision = ServiceLevel.loss(start.service(), evaluation.service())
+                .map(loss -> new Acceptance.Decision(Verdict.REVERTED, loss, null, null))
+                .orElseGet(onGoal);
         recordStep(move, evaluation, decision);
         if (decision.verdict() != Verdict.KEPT) {
             return false;

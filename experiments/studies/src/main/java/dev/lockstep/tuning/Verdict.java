@@ -4,7 +4,7 @@ package dev.lockstep.tuning;
 public enum Verdict {
     /** The step was accepted and is part of the setting. */
     KEPT,
-    /** The step was rejected, because its gain was too small or not significant, or it violated a bound. */
+    /** The step was rejected, because its gain was too small or not significant, or it violated a bound or lowered availability. */
     REVERTED,
     /** The step yields an invalid scenario. */
     REFUSED,

@@ -206,8 +206,9 @@ class BottleneckAnalysisTest {
     @Tag("ci")
     @Test
     void whereEverybodyGetsWhatTheyAskForLatencyCounts() {
+        // at 1 %, the p99 is next to a cliff, where three seeds show nothing
         Diagnosis diagnosis = diagnose(raft(
-                "network.loss=0.01", "workload={openLoop: {rate: 300, operations: {readShare: 0}}}", "duration=6s"));
+                "network.loss=0.03", "workload={openLoop: {rate: 300, operations: {readShare: 0}}}", "duration=6s"));
         assertThat(diagnosis.goal().name()).isEqualTo("latency.p99");
         assertThatTheLimitIs("loss", diagnosis);
     }
@@ -265,5 +266,18 @@ class BottleneckAnalysisTest {
                         () -> BottleneckAnalysis.observe(scenario, Seeds.range(1, 1), null, 1, ProgressListener.NONE))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageStartingWith("--seeds 1 must be at least two");
+    }
+
+    @Test
+    void aTimeoutThatDelaysFailoverIsNoAdviceEvenIfItSavesMessages() {
+        Scenario scenario = ScenarioTree.parse(
+                        "{protocol: pbft, nodes: 4, duration: 9s, workload: {openLoop: {rate: 20}}, faults: [{crash: {node: leader, at: 2s}}]}")
+                .bind();
+        BottleneckAnalysis analysis = BottleneckAnalysis.observe(
+                scenario, Seeds.range(1, 2), Goal.parse("messages", false, List.of()), 1, ProgressListener.NONE);
+        analysis.prepare(1).run(analysis);
+
+        assertThat(analysis.diagnosis().advice()).isEmpty();
+        assertThat(tried(analysis.diagnosis(), "retryTimeout").reason()).startsWith("lowers availability");
     }
 }

@@ -130,13 +130,12 @@ class SaturationSearchTest {
         assertThat(never.rate()).isNull();
         assertThat(never.curve()).isEmpty();
         assertThat(never.seeds()).allSatisfy(seed -> assertThat(seed.keptRate()).isNull());
-        SaturationPlan plan =
-                new SaturationPlan(shortQueue(), Seeds.range(1, 2), List.of("latency.max<1h"), 0.1, 1_500);
+        SaturationPlan plan = new SaturationPlan(shortQueue(), Seeds.range(1, 2), List.of("latency.max<1h"), 0.1, 800);
         Saturation always = new SaturationSearch(plan, 2, ProgressListener.NONE).run();
         assertThat(always.rate()).isNull();
         assertThat(always.seeds()).allSatisfy(seed -> {
             assertThat(seed.brokenRate()).isNull();
-            assertThat(seed.keptRate()).isGreaterThanOrEqualTo(1_500);
+            assertThat(seed.keptRate()).isGreaterThanOrEqualTo(800);
         });
     }
 

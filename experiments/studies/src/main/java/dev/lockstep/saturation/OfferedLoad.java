@@ -1,0 +1,64 @@
+package dev.lockstep.saturation;
+
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.measure.WindowRequests;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
+import dev.lockstep.workload.LoadPeriods;
+import java.time.Duration;
+
+/**
+ * Compares the throughput of an open loop with its arrivals in the measurement window. Success does not show overload, because a
+ * backlog may drain after the load, or still be in flight when a short run ends.
+ */
+@Internal
+public final class OfferedLoad {
+
+    /** The fraction of the arrivals by which the backlog may always grow. */
+    private static final double TOLERANCE = 0.02;
+
+    /** The largest fraction of the arrivals that is attributed to a batch that the window just missed. */
+    private static final double MAX_BATCH = 0.05;
+
+    private static final double DEVIATIONS = 3;
+
+    private OfferedLoad() {}
+
+    /** Returns the arrivals per second of load in the window; 0 without a window. */
+    public static double perSecond(Scenario scenario, RunResult result) {
+        WindowResult window = result.window();
+        double seconds = window == null ? 0 : seconds(scenario, window);
+        return window == null || seconds == 0
+                ? 0
+                : window.requests().operations().invoked() / seconds;
+    }
+
+    /** Returns whether the backlog grew by more than noise. Requests that failed or were abandoned have left it. */
+    public static boolean exceedsThroughput(Scenario scenario, RunResult result) {
+        WindowResult window = result.window();
+        if (window == null) {
+            return false;
+        }
+        WindowRequests requests = window.requests();
+        OperationCounts counts = requests.operations();
+        double arrivals = (double) counts.invoked();
+        double growth = arrivals
+                - counts.failed()
+                - counts.abandoned()
+                - requests.operationsPerSecond() * seconds(scenario, window);
+        double perMilli = perSecond(scenario, result) / 1e3;
+        double batch =
+                Math.min(MAX_BATCH * arrivals, perMilli * requests.latency().minMillis());
+        // At each end of the window, the requests in flight are a Poisson count whose mean follows from Little's law.
+        double inFlight = Math.min(arrivals, perMilli * requests.latency().p50Millis());
+        return growth > Math.max(TOLERANCE * arrivals, 1 + batch + DEVIATIONS * Math.sqrt(2 * inFlight));
+    }
+
+    private static double seconds(Scenario scenario, WindowResult window) {
+        return LoadPeriods.of(scenario.workload(), Duration.ZERO, scenario.duration())
+                        .nanosBetween(Math.round(window.fromSeconds() * 1e9), Math.round(window.untilSeconds() * 1e9))
+                / 1e9;
+    }
+}

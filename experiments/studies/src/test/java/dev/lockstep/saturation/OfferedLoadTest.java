@@ -1,0 +1,42 @@
+package dev.lockstep.saturation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OfferedLoadTest {
+
+    private static boolean isOverloaded(String fields, long seed) {
+        Scenario scenario = ScenarioTree.parse(
+                        "{protocol: queue, nodes: 1, options: {serviceTime: 5ms}, " + fields + "}")
+                .bind();
+        return OfferedLoad.exceedsThroughput(scenario, Runner.run(scenario, seed));
+    }
+
+    @Test
+    void neitherADrainNorAShortRunHidesOverload() {
+        assertThat(isOverloaded("duration: 20s, workload: {openLoop: {rate: 230, stop: 10s}}", 1))
+                .isTrue();
+        assertThat(isOverloaded("duration: 2s, workload: {openLoop: {rate: 400}}", 1))
+                .isTrue();
+        assertThat(isOverloaded("duration: 2s, workload: {openLoop: {rate: 4000}}", 1))
+                .isTrue();
+    }
+
+    @Test
+    void requestsInFlightAreNoOverload() {
+        for (int seed = 1; seed <= 10; seed++) {
+            for (int rate : List.of(2, 20, 100)) {
+                assertThat(isOverloaded(
+                                "duration: 4s, network: {topology: {mesh: {delay: 200ms}}}, workload: {openLoop: {rate: "
+                                        + rate + "}}",
+                                seed))
+                        .isFalse();
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.lockstep.scorecard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class SteadyExperimentTest {
+
+    private static ScorecardPlan plan(String fields) {
+        return new ScorecardBuilder(List.of("pbft", "raft"))
+                .environment(ScenarioTree.parse(
+                                "{protocol: raft, nodes: 4, clients: 4, workload: {openLoop: {rate: 10, arrivals: CONSTANT}}, "
+                                        + fields + "}")
+                        .bind())
+                .build();
+    }
+
+    private static Trial steady(ScorecardPlan plan, int column) {
+        Trial trial = new Trial(plan.contenders().get(column), 1);
+        SteadyExperiment.run(plan, trial);
+        return trial;
+    }
+
+    private static double pbftMedian(String regions) {
+        return Objects.requireNonNull(steady(plan("network: {topology: {regions: {names: [" + regions + "]}}}"), 0)
+                .values
+                .get(Criterion.LATENCY_P50));
+    }
+
+    @Test
+    void theOrderOfTheRegionsDoesNotDecideTheLatency() {
+        assertThat(pbftMedian("us-east-1, us-west-2, eu-west-1, ap-southeast-2"))
+                .isCloseTo(pbftMedian("ap-southeast-2, eu-west-1, us-west-2, us-east-1"), withinPercentage(5));
+    }
+
+    @Test
+    void aShortAndALongRunHaveTheSameCosts() {
+        ScorecardPlan plan = plan("name: idle");
+        Trial trial = steady(plan, 1);
+        SteadyExperiment.scale(plan, trial, trial.contender.scenario());
+
+        assertThat(trial.values.get(Criterion.MESSAGES.at(4)))
+                .isCloseTo(trial.values.get(Criterion.MESSAGES), withinPercentage(10));
+    }
+
+    @Test
+    void theLatencyOfAnOverloadedProtocolIsALowerBound() {
+        Trial trial = steady(plan("costs: {receiveMessage: 60ms}"), 0);
+
+        assertThat(trial.lowerBounds).contains(Criterion.LATENCY_P99);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.lockstep.tuning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepSink;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ServiceLevelTest {
+
+    private static final String CRASH =
+            "protocol: pbft, nodes: 4, duration: 9s, faults: [{crash: {node: leader, at: 2s}}], ";
+    private static final String OPEN = "workload: {openLoop: {rate: 20}}";
+    private static final String CLOSED = "workload: {closedLoop: {thinkTime: 100ms}}";
+    private static final String TIMEOUTS = "options.viewChangeTimeout=2s,20s";
+
+    private static Tuning minimize(String metric, String fields, String over) {
+        ScenarioTree source = ScenarioTree.parse("{" + fields + "}");
+        Scenario scenario = source.bind();
+        TuningPlan plan = new TuningPlan(
+                scenario,
+                Goal.parse(metric, false, MetricRegistry.of(scenario)),
+                List.of(),
+                List.of(Parameter.parse(over, source)),
+                Seeds.range(1, 2),
+                0.05,
+                Duration.ofHours(1));
+        return new Tuner(plan, 1, ProgressListener.NONE, SweepSink.NONE)
+                .sampling(0)
+                .run();
+    }
+
+    private static void assertRejected(Tuning tuning) {
+        assertThat(tuning.hasFound()).isFalse();
+        assertThat(tuning.steps().get(0).reason()).startsWith("lowers availability");
+    }
+
+    private static List<ServiceLevel> runs(Double... availabilities) {
+        return Stream.of(availabilities)
+                .map(fraction -> new ServiceLevel(fraction, 1))
+                .toList();
+    }
+
+    @Test
+    void anOutageIsNoGainInLatencyOrCosts() {
+        assertRejected(minimize("latency.p99", CRASH + OPEN, TIMEOUTS));
+        assertRejected(minimize("messages", CRASH + OPEN, TIMEOUTS));
+        assertRejected(minimize("latency.p50", CRASH + CLOSED, TIMEOUTS));
+    }
+
+    @Test
+    void aStartUpThatTakesMostOfTheRunIsAnOutage() {
+        assertRejected(minimize(
+                "messages",
+                "protocol: raft, duration: 9s, options: {electionTimeoutMax: 7s}, " + CLOSED,
+                "options.electionTimeoutMin=1s,6500ms"));
+    }
+
+    @Test
+    void aSearchLeavesACensoredStart() {
+        Tuning tuning = minimize("latency.p99", CRASH + OPEN + ", options: {viewChangeTimeout: 20s}", TIMEOUTS);
+
+        assertThat(tuning.setting().assignments()).containsExactly("options.viewChangeTimeout=2s");
+        assertThat(tuning.plan().goal().text(Objects.requireNonNull(tuning.start())))
+                .startsWith("above ");
+    }
+
+    @Test
+    void noiseIsNoLossButAnOutageWithOneSeedIs() {
+        assertThat(ServiceLevel.loss(runs(0.9, 0.9, 0.9), runs(0.92, 0.87, 0.89)))
+                .isEmpty();
+        assertThat(ServiceLevel.loss(runs(1.0, 1.0, 1.0), runs(1.0, 1.0, 0.4)))
+                .contains("lowers availability from 100.0 % to 80.0 %");
+    }
+}
