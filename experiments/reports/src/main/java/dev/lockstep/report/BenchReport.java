@@ -344,7 +344,7 @@ public final class BenchReport {
         Estimate estimate = cell.measures().get(measure);
         return estimate == null
                 ? ""
-                : text(estimate.mean(), factor, format, unit)
+                : estimate.meanText(mean -> text(mean, factor, format, unit))
                         + ReportNumbers.coverage(estimate.runs(), cell.runs() - cell.violations());
     }
 

@@ -59,7 +59,10 @@ public final class ComparisonReport {
         this.arm = arm;
         for (Difference difference : comparison.differences()) {
             Double relative = difference.relative();
-            widest.merge(difference.measure(), relative == null ? 0 : Math.abs(relative), Math::max);
+            widest.merge(
+                    difference.measure(),
+                    relative == null || difference.difference().bound() != null ? 0 : Math.abs(relative),
+                    Math::max);
         }
     }
 

@@ -123,7 +123,7 @@ function axisOption(chart, axis, theme, width) {
     Object.assign(option.axisLabel, { interval: 0, hideOverlap: false });
     const longest = Math.max(0, ...axis.categories.map((name) => name.length)) * CHAR_WIDTH;
     if (isVertical) {
-      Object.assign(option.axisLabel, { width: Math.min(longest + 2 * CHAR_WIDTH, 0.4 * width), overflow: "break" });
+      Object.assign(option.axisLabel, { width: Math.min(longest + 2 * CHAR_WIDTH, 0.4 * width), overflow: "break", lineHeight: 13 });
     } else if (longest > (0.8 * width) / axis.categories.length) {
       option.axisLabel.rotate = 35;
     }

@@ -63,11 +63,12 @@ function isDense(chart) {
 
 function heatMapOption(chart, theme, width) {
   const range = colorRange(chart, chart.range || rangeOf(chart.values.flat()));
-  const middle = (toColor(range.low, range) + toColor(range.high, range)) / 2;
+  // above the centre, so that the labels of nearly equal cells have one colour
+  const light = 0.4 * toColor(range.low, range) + 0.6 * toColor(range.high, range);
   const data = chart.values.flatMap((row, y) =>
     row.flatMap((value, x) => {
       const color = value === null ? null : toColor(value, range);
-      const label = { color: color > middle ? "#12181f" : "#ffffff" };
+      const label = { color: color > light ? "#12181f" : "#ffffff" };
       return value === null ? [] : [{ value: [x, y, value, color], label: label }];
     })
   );

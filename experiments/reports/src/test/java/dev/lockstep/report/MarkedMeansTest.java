@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.StoredComparison;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
 import dev.lockstep.metric.MetricRegistry;
@@ -32,6 +33,7 @@ class MarkedMeansTest {
         assertThat(result.estimate(Metrics.LATENCY_P99).isLowerBound()).isTrue();
         assertThat(result.estimate(Metrics.LATENCY_P99).high()).isNull();
         assertThat(result.toString()).contains("above 2,").doesNotContain("wholeRun");
+        assertThat(json(result)).contains("\"bound\":\"LOWER\"");
         assertThat(directory.resolve("other/cells.csv")).content().containsPattern("latencyP99Millis,.*,LOWER,\n");
         assertThat(storedDifference().difference().isLowerBound()).isTrue();
     }
@@ -40,6 +42,7 @@ class MarkedMeansTest {
     void rareLossMakesTheTailUnreliable() {
         ExperimentResult result = save("other", "network: {loss: 0.003}");
         assertThat(result.toString()).contains("(unreliable)", "unreliable: a few more");
+        assertThat(json(result)).contains("\"unreliable\":\"CLIFF\"");
         assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.CLIFF);
     }
 
@@ -71,6 +74,10 @@ class MarkedMeansTest {
                 .contains("mean", "p50", "max")
                 .doesNotContain("min");
         assertThat(report.table(report.byImportance()).toString()).containsPattern("latencyP99Millis +above");
+    }
+
+    private static String json(ExperimentResult result) {
+        return LockstepMapper.json().write(new SweepReport(result.sweep(), List.of(), 1, 0).toJson());
     }
 
     private Difference storedDifference() {

@@ -40,6 +40,10 @@ final class RunsCsvRow {
     /** The text columns among the metrics. */
     static final List<String> ANNOTATIONS = List.of(UNDECIDED, LOWER_BOUNDS, INTERVAL_RISKS);
 
+    /** The metrics that are newer than the column {@link #UNDECIDED}, and follow it. */
+    private static final List<String> LATER_METRICS = List.of(
+            "longestWithoutWriteSeconds", "writeSpreadMedianSeconds", "writeSpreadP99Seconds", "writeSpreadMaxSeconds");
+
     private RunsCsvRow() {}
 
     /** Returns the columns that are known before any run: parameters, provenance, outcome and metrics. */
@@ -51,8 +55,9 @@ final class RunsCsvRow {
         columns.addAll(RunFigures.COMMON);
         columns.addAll(plan.measureNames());
         // Appended last, so that the other columns keep their positions.
-        List<String> appended =
-                columns.stream().filter(WindowMetrics::isOfWholeRun).toList();
+        List<String> appended = columns.stream()
+                .filter(name -> WindowMetrics.isOfWholeRun(name) || LATER_METRICS.contains(name))
+                .toList();
         appended.forEach(columns::remove);
         columns.addAll(ANNOTATIONS);
         columns.addAll(appended);

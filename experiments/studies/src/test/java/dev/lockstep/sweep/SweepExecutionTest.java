@@ -114,6 +114,7 @@ class SweepExecutionTest {
                 "unavailableGroupsMax",
                 "unavailableGroupSeconds",
                 "leaseExpiries",
+                "longestWithoutWriteSeconds",
                 "longestRenewalSeconds",
                 "regionLinkMaxShare",
                 "replicaLagMax",
