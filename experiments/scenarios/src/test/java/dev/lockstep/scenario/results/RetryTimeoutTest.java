@@ -1,12 +1,16 @@
 package dev.lockstep.scenario.results;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.lockstep.scenario.Scenario;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class RetryTimeoutTest {
-@ParameterizedTest
-@CsvSource({"raft, options.retryTimeout", "pbft, options.clients.retryTimeout", "sequencer, clientTimeout"})
-void itIsFoundInTheOptionsOrInTheKit(String protocol, String option) {
-assertThat(RetryTimeout.of(Scenario.fromYaml("protocol: " + protocol)).map(RetryTimeout::option)).contains(option);
-}}
+    @ParameterizedTest
+    @CsvSource({"raft, options.retryTimeout", "pbft, options.clients.retryTimeout", "sequencer, clientTimeout"})
+    void itIsFoundInTheOptionsOrInTheKit(String protocol, String option) {
+        assertThat(RetryTimeout.of(Scenario.fromYaml("protocol: " + protocol)).map(RetryTimeout::option))
+                .contains(option);
+    }
+}
