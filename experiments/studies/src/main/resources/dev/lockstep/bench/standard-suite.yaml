@@ -373,6 +373,7 @@ cases:
       clients: 10
       options: {treeDepth: 1}
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
+      window: {from: 2s} # whole rounds, because all clients ask at the same time
       duration: 5s
     target: [operationsPerSecond>=9.5, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=9, latency.p99<1.5ms]
@@ -388,6 +389,7 @@ cases:
       clients: 100
       options: {treeDepth: 1}
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
+      window: {from: 2s} # whole rounds, because all clients ask at the same time
       duration: 5s
     target: [operationsPerSecond>=95, scalingEfficiency>=0.95, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=90, scalingEfficiency>=0.9, latency.p99<1.5ms]
@@ -403,6 +405,7 @@ cases:
       clients: 1000
       options: {treeDepth: 1}
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
+      window: {from: 2s} # whole rounds, because all clients ask at the same time
       duration: 5s
     target: [operationsPerSecond>=950, scalingEfficiency>=0.95, latency.p99<0.75ms]
     acceptable: [operationsPerSecond>=900, scalingEfficiency>=0.9, latency.p99<1.5ms]
@@ -418,6 +421,7 @@ cases:
       clients: 10000
       options: {treeDepth: 1}
       workload: {closedLoop: {outstanding: 1, thinkTime: 1s, operations: {keys: {count: 100}}}}
+      window: {from: 2s} # whole rounds, because all clients ask at the same time
       duration: 5s
     target: [operationsPerSecond>=9500, scalingEfficiency>=0.95, latency.p99<0.75ms, heapBytesPerNode<=3000]
     acceptable: [operationsPerSecond>=9000, scalingEfficiency>=0.9, latency.p99<1.5ms, heapBytesPerNode<=6000]
