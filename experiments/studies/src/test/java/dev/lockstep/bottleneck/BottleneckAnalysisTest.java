@@ -206,9 +206,9 @@ class BottleneckAnalysisTest {
     @Tag("ci")
     @Test
     void whereEverybodyGetsWhatTheyAskForLatencyCounts() {
-        // at 1 %, the p99 is next to a cliff, where three seeds show nothing
+        // in a shorter run, too few requests separate the p99 from a cliff
         Diagnosis diagnosis = diagnose(raft(
-                "network.loss=0.03", "workload={openLoop: {rate: 300, operations: {readShare: 0}}}", "duration=6s"));
+                "network.loss=0.01", "workload={openLoop: {rate: 300, operations: {readShare: 0}}}", "duration=20s"));
         assertThat(diagnosis.goal().name()).isEqualTo("latency.p99");
         assertThatTheLimitIs("loss", diagnosis);
     }
