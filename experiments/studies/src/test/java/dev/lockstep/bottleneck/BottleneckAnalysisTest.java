@@ -157,7 +157,8 @@ class BottleneckAnalysisTest {
         Diagnosis diagnosis = diagnose(raft(
                 MILLISECONDS_AWAY,
                 "options.replication.pipelineEntries=1",
-                "duration=6s",
+                // operations complete in waves, and one more or less must not hide a gain of 8 %
+                "duration=20s",
                 "workload.closedLoop.outstanding=10"));
         assertThatTheLimitIs("window", diagnosis);
         assertThat(suspects(diagnosis)).containsExactly("window");
