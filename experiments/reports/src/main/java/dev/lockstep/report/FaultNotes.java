@@ -5,7 +5,6 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.IneffectiveFaults.Count;
 import dev.lockstep.scenario.NoteCounts;
-import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.results.NodeExits;
 import dev.lockstep.scenario.results.UnappliedOverrides;
 import java.util.ArrayList;
@@ -39,11 +38,6 @@ public final class FaultNotes {
         return notes;
     }
 
-    /** Returns a note for each log pattern that produced no event in a run with these metrics. */
-    static List<String> ofLogEvents(Map<String, Number> metrics) {
-        return NoteText.lines(RunNotes.ofLogEvents(metrics));
-    }
-
     /** Returns a note on the first node that exited by itself, if there is one. */
     private static List<String> exits(List<FaultWindow> faults) {
         List<FaultWindow> exits = faults.stream().filter(NodeExits::isExit).toList();
@@ -54,9 +48,9 @@ public final class FaultNotes {
     /** Returns the notes for a run on real threads and its simulation, labelled where they differ. */
     static List<String> of(Comparison comparison) {
         List<String> real = new ArrayList<>(of(comparison.real().faults()));
-        real.addAll(ofLogEvents(comparison.real().measures()));
+        real.addAll(RealWindow.notes(comparison.real().asRunResult()));
         List<String> virtual = new ArrayList<>(of(comparison.virtual().result().faults()));
-        virtual.addAll(ofLogEvents(comparison.virtual().result().measures()));
+        virtual.addAll(RealWindow.notes(comparison.virtual().result()));
         return Stream.concat(
                         real.stream()
                                 .map(note -> virtual.contains(note)

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.comparison.Difference;
 import dev.lockstep.scorecard.Ratio;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.sweep.Estimate;
@@ -8,11 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says which protocol is best in one row of a scorecard. One leads another if its mean is better, and either their
- * confidence intervals are disjoint or that of their ratio, paired by seed, excludes 1.
+ * confidence intervals are disjoint or that of their ratio, paired by seed, excludes 1. As in a comparison, a difference
+ * with an unreliable interval shows nothing.
  */
 final class Ranking {
 
@@ -93,7 +96,13 @@ final class Ranking {
         List<Entry> candidates =
                 bestFirst.stream().filter(entry -> !isBeaten(entry)).toList();
         List<String> beaten = without(candidates).stream().map(Entry::name).toList();
-        return "These seeds do not show which of " + names(candidates) + " has the " + superlative + "."
+        String why = candidates.stream()
+                .skip(1)
+                .flatMap(other -> doubt(candidates.get(0), other).stream())
+                .findFirst()
+                .map(reason -> ", because " + reason.explanation())
+                .orElse("");
+        return "These seeds do not show which of " + names(candidates) + " has the " + superlative + why + "."
                 + (beaten.isEmpty() ? "" : " It is not " + String.join(" or ", beaten) + ".");
     }
 
@@ -103,7 +112,18 @@ final class Ranking {
 
     private boolean leads(Entry better, Entry worse) {
         return bestFirst.indexOf(better) < bestFirst.indexOf(worse)
+                && doubt(better, worse).isEmpty()
                 && (areDisjoint(better, worse) || significantRatio(better, worse) != null);
+    }
+
+    /** Returns why the difference between two scores cannot be tested. */
+    private static Optional<Estimate.Unreliable> doubt(Entry first, Entry second) {
+        Difference paired = Difference.ofObservations(
+                first.score.criterion().name(),
+                second.name,
+                List.copyOf(first.score.observations().values()),
+                List.copyOf(second.score.observations().values()));
+        return Optional.ofNullable(paired.difference().unreliable());
     }
 
     /** Returns whether the means are nearly equal, and not merely by chance. */
@@ -132,6 +152,9 @@ final class Ranking {
     }
 
     private @Nullable Ratio ratio(Entry better, Entry worse) {
+        if (better.estimate().unreliable() != null || worse.estimate().unreliable() != null) {
+            return null;
+        }
         return goal == Goal.HIGHEST ? better.score.ratioTo(worse.score) : worse.score.ratioTo(better.score);
     }
 

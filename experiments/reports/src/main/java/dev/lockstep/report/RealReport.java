@@ -94,7 +94,7 @@ public final class RealReport {
         new ResourceSummary(real).addTo(report);
         report.notes(List.of(LatencyCorrelation.of(real).text())).notes(new LeakText(real).sentences());
         report.notes(RealWindow.sentences(real, null));
-        report.notes(CryptographyNote.of(real)).notes(FaultNotes.ofLogEvents(real.measures()));
+        report.notes(CryptographyNote.of(real)).notes(RealWindow.notes(real.asRunResult()));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
         if (!RunReport.isApplication(real.asRunResult())) {
             report.section("Metrics").table(summary(real));

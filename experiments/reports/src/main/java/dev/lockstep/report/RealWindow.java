@@ -2,6 +2,8 @@ package dev.lockstep.report;
 
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.WindowResult;
 import java.util.ArrayList;
@@ -35,6 +37,13 @@ final class RealWindow {
                         fault.fault(),
                         real.measuredFromSeconds())));
         return sentences;
+    }
+
+    /** Returns the notes of a real run or its simulation. The {@link #sentences} already report an empty window. */
+    static List<String> notes(RunResult result) {
+        return NoteText.lines(RunNotes.of(result).all().stream()
+                .filter(note -> note.kind() != RunNote.Kind.TOO_SHORT)
+                .toList());
     }
 
     private static String text(WindowResult window) {

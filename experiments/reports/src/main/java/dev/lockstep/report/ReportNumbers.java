@@ -55,6 +55,7 @@ final class ReportNumbers {
         String mean = gain.meanText(value -> String.format(Locale.ROOT, "%+,.1f %%", PERCENT * value));
         return gain.halfWidth() == null
                 ? mean
-                : mean + " ± " + String.format(Locale.ROOT, "%,.1f %%", PERCENT * gain.halfWidth());
+                : mean + " ± " + String.format(Locale.ROOT, "%,.1f %%", PERCENT * gain.halfWidth())
+                        + gain.intervalMark();
     }
 }

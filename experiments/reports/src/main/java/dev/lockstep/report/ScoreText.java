@@ -32,7 +32,9 @@ final class ScoreText {
         Estimate estimate = score.estimate();
         return of(
                 score,
-                estimate == null ? null : new Estimate(estimate.runs(), estimate.mean(), null, null),
+                estimate == null
+                        ? null
+                        : new Estimate(estimate.runs(), estimate.mean(), null, null).marked(estimate.bound(), null),
                 unit(score));
     }
 
@@ -89,7 +91,9 @@ final class ScoreText {
         int ofInterval = halfWidth > 0 ? magnitude(halfWidth) - 1 : -maxDecimals;
         int place = Ints.max(magnitude(size) - (DIGITS - 1), ofInterval, -maxDecimals);
         boolean isExact = Math.round(halfWidth / Math.pow(10, place)) == 0;
-        return isExact ? rounded(mean, place) : estimate.text(value -> rounded(scale * value, place));
+        return isExact
+                ? rounded(mean, place) + estimate.intervalMark()
+                : estimate.text(value -> rounded(scale * value, place));
     }
 
     private static int magnitude(double value) {

@@ -25,12 +25,14 @@ import dev.lockstep.scorecard.ScorecardPlan;
 import dev.lockstep.scorecard.ScorecardResult;
 import dev.lockstep.scorecard.ScorecardResult.Failure;
 import dev.lockstep.scorecard.ScorecardResult.Section;
+import dev.lockstep.sweep.Estimate;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -81,6 +83,8 @@ public final class ScorecardReport {
     public void print(PrintStream out) {
         out.println(summary());
         out.println(legend());
+        doubts(Stream.of(Section.PERFORMANCE, Section.CONSISTENCY))
+                .forEach(line -> wrap(line).forEach(out::println));
 
         if (result.checks().status() == CheckStatus.UNDECIDED) {
             CheckText.lines(result.checks()).forEach(out::println);
@@ -153,7 +157,11 @@ public final class ScorecardReport {
         report.charts(() -> grid(
                 charts.latencyAgainstLoad("p50", CurvePoint::p50Millis),
                 charts.underFaults(Criterion.SERVED, "operations served in time during each fault")));
-        report.section("Scorecard").table(summary()).prose(legend()).prose(result.notes());
+        report.section("Scorecard")
+                .table(summary())
+                .prose(legend())
+                .prose(doubts(Stream.of(Section.values())))
+                .prose(result.notes());
         for (Section section : Section.values()) {
             if (!result.criteria(section).isEmpty()) {
                 report.section(section.heading()).prose(method(section));
@@ -190,6 +198,16 @@ public final class ScorecardReport {
         return "± is the 95 % confidence interval. Faults, at " + NumberFormats.significant(plan.faultRate(), 3)
                 + " op/s: mean served within "
                 + DurationText.format(plan.schedule().deadline()) + ", mean time to recover";
+    }
+
+    /** Explains the unreliable intervals in some sections. */
+    private List<String> doubts(Stream<Section> sections) {
+        return sections.flatMap(section -> result.criteria(section).stream())
+                .flatMap(row -> result.columns().stream().map(column -> column.score(row)))
+                .flatMap(score -> Optional.ofNullable(score.estimate()).map(Estimate::unreliable).stream())
+                .distinct()
+                .map(reason -> "unreliable: " + reason.explanation())
+                .toList();
     }
 
     private String method(Section section) {

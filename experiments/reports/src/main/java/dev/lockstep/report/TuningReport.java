@@ -178,7 +178,8 @@ public final class TuningReport {
         } else if (tuning.start() == null) {
             return List.of();
         } else if (!tuning.hasFound()) {
-            return List.of(noGain());
+            Estimate.Unreliable doubt = tuning.start().unreliable();
+            return doubt == null ? List.of(noGain()) : List.of(noGain(), "unreliable: " + doubt.explanation());
         }
         String search = "on the search seeds, " + tuning.plan().seeds().text() + ": "
                 + sentence(tuning.start(), tuning.found(), tuning.gain());
@@ -209,9 +210,20 @@ public final class TuningReport {
         if (found != null && found.isLowerBound()) {
             return text + "; a lower bound shows no gain";
         }
+        Estimate.Unreliable doubt = doubt();
+        if (doubt != null) {
+            return text + "; not tested, because " + doubt.explanation();
+        }
         return tuning.startCrossed().isEmpty() && !verification.isConfirmed()
                 ? text + "; THE GAIN DOES NOT SHOW AGAIN"
                 : text;
+    }
+
+    /** Returns why the interval of the final gain is unreliable, or null. */
+    private Estimate.@Nullable Unreliable doubt() {
+        Verification verification = tuning.verification();
+        Estimate gain = verification == null ? tuning.gain() : verification.gain();
+        return gain == null ? null : gain.unreliable();
     }
 
     private String sentence(@Nullable Estimate start, @Nullable Estimate found, @Nullable Estimate gain) {
@@ -242,8 +254,13 @@ public final class TuningReport {
             return new Verdict(Tone.BAD, "the bounds are not met");
         }
         String outcome = tuning.hasFound() ? "a better setting was found" : "nothing better was found";
+        Tone tone = tuning.hasFound() ? Tone.GOOD : Tone.PLAIN;
+        if (doubt() != null && tuning.startCrossed().isEmpty()) {
+            outcome = "a setting was found, but these seeds cannot confirm its gain";
+            tone = Tone.WARNING;
+        }
         return tuning.failures().isEmpty()
-                ? new Verdict(tuning.hasFound() ? Tone.GOOD : Tone.PLAIN, outcome)
+                ? new Verdict(tone, outcome)
                 : new Verdict(
                         Tone.WARNING,
                         outcome + "; other settings are infeasible, because a check failed in "

@@ -10,10 +10,19 @@ import dev.lockstep.experiment.ExperimentResult;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.page.Chart;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.Parameter;
+import dev.lockstep.tuning.Tuner;
+import dev.lockstep.tuning.Tuning;
+import dev.lockstep.tuning.TuningPlan;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -50,6 +59,26 @@ class MarkedMeansTest {
     void anElectedLeaderAcrossRegionsMakesLatencyUnreliable() {
         save("other", "network: {topology: {regions: {names: [us-east-1, us-west-2]}}}");
         assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.LEADER_REGION);
+        ComparisonReport report =
+                new ComparisonReport(new StoredComparison(directory.resolve("healthy"), directory.resolve("other"))
+                        .compare(List.of("latency.p50")));
+        assertThat(String.join(" ", report.warnings())).contains("leader is elected", "at least 20 seeds");
+    }
+
+    @Test
+    void tuningFollowsAnUnreliableGainButDoesNotConfirmIt() {
+        Scenario scenario = raft("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}");
+        Goal goal = Goal.parse("latency.mean", false, MetricRegistry.of(scenario));
+        List<Parameter> over = List.of(Parameter.parse("nodes=1,4", ScenarioTree.of(scenario)));
+        TuningPlan plan = new TuningPlan(scenario, goal, List.of(), over, Seeds.range(1, 4), 0.05, Duration.ofHours(1));
+        Tuning tuning =
+                new Tuner(plan, 1, ProgressListener.NONE, run -> {}).sampling(0).run();
+
+        assertThat(tuning.hasFound()).isTrue();
+        assertThat(tuning.verification().isConfirmed()).isFalse();
+        assertThat(LockstepMapper.json().write(new TuningReport(tuning).toJson()))
+                .contains("provisional", "% (unreliable); not tested", "at least 20 seeds")
+                .doesNotContain("DOES NOT SHOW");
     }
 
     @Test

@@ -10,8 +10,10 @@ import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Observation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,6 +100,27 @@ class TradeOffsTest {
         }
     }
 
+    @Test
+    void aLatencyThatDependsOnTheLeadersRegionIsNotRanked() {
+        Score elected = twice(new Observation(150, false, 0, true));
+        assertThat(ScoreText.of(elected)).isEqualTo("150 (unreliable)");
+        assertThat(conclusions(score(LATENCY_P50, 140, 140), elected))
+                .startsWith("These seeds do not show")
+                .endsWith("use at least 20 seeds.");
+    }
+
+    @Test
+    void aLeadMustExceedACliff() {
+        Score nearCliff = twice(new Observation(2, false, 5, false));
+        assertThat(conclusions(nearCliff, score(LATENCY_P50, 4, 4))).startsWith("These seeds do not show");
+        assertThat(conclusions(nearCliff, score(LATENCY_P50, 40, 40)))
+                .isEqualTo("a has the lowest median latency; b takes longer.");
+    }
+
+    private static Score twice(Observation median) {
+        return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), "", 2, false);
+    }
+
     private static Score score(Criterion criterion, double... values) {
         return new Score(criterion, bySeed(values), "", values.length, false);
     }
@@ -106,10 +129,10 @@ class TradeOffsTest {
         return new Score(criterion, bySeed(values), reason, 2, false);
     }
 
-    private static SortedMap<Long, Double> bySeed(double... values) {
-        SortedMap<Long, Double> bySeed = new TreeMap<>();
+    private static SortedMap<Long, Observation> bySeed(double... values) {
+        SortedMap<Long, Observation> bySeed = new TreeMap<>();
         for (double value : values) {
-            bySeed.put(bySeed.size() + 1L, value);
+            bySeed.put(bySeed.size() + 1L, Observation.of(value));
         }
         return bySeed;
     }

@@ -68,6 +68,7 @@ import org.jspecify.annotations.Nullable;
  * @param window the requests of the measurement window, which opens no earlier than the end of the warm-up; null if no operation
  *     was invoked, and in results stored by versions without this field
  * @param lowerBounds the metrics whose true value is higher, because the run ended before the wait that they measure
+ * @param caveats what decided the metrics and is not evident from them
  */
 public record RealResult(
         String scenario,
@@ -105,7 +106,8 @@ public record RealResult(
         @Nullable ClusterOverTime clusterOverTime,
         @Nullable List<String> nodeNames,
         @Nullable WindowResult window,
-        @Default("[]") List<String> lowerBounds) {
+        @Default("[]") List<String> lowerBounds,
+        @Internal @Default("[]") List<RunNote> caveats) {
 
     /** Copies the collections. If {@code checks} is empty, it is reconstructed from the verdicts. */
     @Internal
@@ -129,6 +131,7 @@ public record RealResult(
         lowerBounds = LowerBound.namesIn(measures, lowerBounds);
         measures = ImmutableSortedMap.copyOf(LowerBound.marked(measures, lowerBounds), NameOrder.INSTANCE);
         samples = List.copyOf(samples);
+        caveats = List.copyOf(caveats);
     }
 
     /** Creates the result of a run without controllers. */
@@ -199,6 +202,7 @@ public record RealResult(
                 null,
                 null,
                 null,
+                List.of(),
                 List.of());
     }
 

@@ -57,7 +57,7 @@ public record RunNotes(
     }
 
     /** Returns a note for each log pattern that produced no event in a run with these metrics. */
-    public static List<RunNote> ofLogEvents(Map<String, Number> metrics) {
+    private static List<RunNote> ofLogEvents(Map<String, Number> metrics) {
         return metrics.entrySet().stream()
                 .filter(metric -> metric.getKey().startsWith(ExternalSystem.LOG_EVENTS)
                         && metric.getValue().doubleValue() == 0)

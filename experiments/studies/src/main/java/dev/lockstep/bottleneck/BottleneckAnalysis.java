@@ -260,7 +260,7 @@ public final class BottleneckAnalysis implements SweepSink {
                 candidate.finding(),
                 candidate.proposal(),
                 difference.other(),
-                isOverBound ? gain.marked(Estimate.Bound.LOWER, null) : gain,
+                gain,
                 difference.probability(),
                 effect,
                 "");

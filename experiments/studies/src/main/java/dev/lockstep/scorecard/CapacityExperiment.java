@@ -135,6 +135,9 @@ final class CapacityExperiment {
                 criterion,
                 steps.stream().map(Step::perSecond).max(Double::compare).orElse(null),
                 whyStopped);
+        if (!steps.isEmpty()) {
+            trial.observe(criterion, trial.lastRun(), "operationsPerSecond");
+        }
         // a server's clients have a fixed number of connections, which may be the bottleneck
         if (isLowerBound || trial.contender.capabilities().poolsConnections()) {
             trial.lowerBounds.add(criterion);

@@ -4,6 +4,7 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scorecard.CapacityExperiment.Step;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,8 +32,9 @@ public final class ProtocolScores {
     }
 
     void add(Trial trial) {
-        trial.values.forEach(
-                (criterion, value) -> scores.put(criterion, score(criterion).with(trial.seed, value)));
+        trial.values.forEach((criterion, value) -> scores.put(
+                criterion,
+                score(criterion).with(trial.seed, trial.observations.getOrDefault(criterion, Observation.of(value)))));
         trial.absent.forEach(
                 (criterion, reason) -> scores.put(criterion, score(criterion).without(reason)));
         trial.lowerBounds.forEach(
@@ -62,7 +64,7 @@ public final class ProtocolScores {
                                     .map(part -> part.values().getOrDefault(seed, 0.0))
                                     .reduce(0.0, operator));
         }
-        scores.put(criterion, all);
+        scores.put(criterion, parts.stream().anyMatch(Score::isLowerBound) ? all.asLowerBound() : all);
     }
 
     public Contender contender() {

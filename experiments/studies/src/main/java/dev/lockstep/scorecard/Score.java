@@ -2,6 +2,8 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.Observation;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -12,36 +14,51 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cell of the scorecard.
  *
- * @param values the value of each seed that has one
+ * @param observations the value of each seed that has one
  * @param whyAbsent why the first seed without a value has none; empty if all seeds have one
  * @param seeds the number of seeds that were tried
  * @param isLowerBound whether the measurement ended at a limit, so that the true value may be higher
  */
 public record Score(
-        Criterion criterion, SortedMap<Long, Double> values, String whyAbsent, int seeds, boolean isLowerBound) {
+        Criterion criterion,
+        SortedMap<Long, Observation> observations,
+        String whyAbsent,
+        int seeds,
+        boolean isLowerBound) {
 
     static Score empty(Criterion criterion) {
         return new Score(criterion, new TreeMap<>(), "", 0, false);
     }
 
     Score with(long seed, double value) {
-        SortedMap<Long, Double> more = new TreeMap<>(values);
+        return with(seed, Observation.of(value));
+    }
+
+    Score with(long seed, Observation value) {
+        SortedMap<Long, Observation> more = new TreeMap<>(observations);
         more.put(seed, value);
         return new Score(criterion, more, whyAbsent, seeds + 1, isLowerBound);
     }
 
     Score without(String reason) {
         boolean replaces = whyAbsent.isEmpty() || reason.equals(Trial.CHECK_FAILED);
-        return new Score(criterion, values, replaces ? reason : whyAbsent, seeds + 1, isLowerBound);
+        return new Score(criterion, observations, replaces ? reason : whyAbsent, seeds + 1, isLowerBound);
     }
 
     Score asLowerBound() {
-        return new Score(criterion, values, whyAbsent, seeds, true);
+        return new Score(criterion, observations, whyAbsent, seeds, true);
+    }
+
+    /** Returns the value of each seed that has one. */
+    public SortedMap<Long, Double> values() {
+        SortedMap<Long, Double> values = new TreeMap<>();
+        observations.forEach((seed, observation) -> values.put(seed, observation.value()));
+        return values;
     }
 
     /** Returns whether every seed has a value. Otherwise the mean is biased towards the runs that went well. */
     public boolean isComplete() {
-        return seeds > 0 && values.size() == seeds;
+        return seeds > 0 && observations.size() == seeds;
     }
 
     /**
@@ -49,11 +66,11 @@ public record Score(
      */
     public @Nullable Estimate estimate() {
         boolean isFraction = criterion.unit().equals(Criterion.PERCENT);
-        if (values.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)) {
+        if (observations.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)) {
             return null;
         }
         Estimate estimate =
-                Estimate.ofMetric(isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER, statistics(values.values()));
+                MetricSample.of(observations.values()).estimate(isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER);
         // a throughput below the peak was still measured, so it keeps its interval
         boolean isCensored = isLowerBound && !criterion.unit().equals(Criterion.THROUGHPUT.unit());
         return isCensored ? estimate.marked(Estimate.Bound.LOWER, null) : estimate;
@@ -64,11 +81,13 @@ public record Score(
      * each of the same seeds, and there are at least two.
      */
     public @Nullable Ratio ratioTo(Score other) {
-        if (!isPositive() || !other.isPositive() || !values.keySet().equals(other.values.keySet())) {
+        if (!isPositive() || !other.isPositive() || !observations.keySet().equals(other.observations.keySet())) {
             return null;
         }
-        Estimate logarithm = Estimate.of(statistics(values.entrySet().stream()
-                .map(seed -> StrictMath.log(seed.getValue() / Objects.requireNonNull(other.values.get(seed.getKey()))))
+        Estimate logarithm = Estimate.of(statistics(values().entrySet().stream()
+                .map(seed -> StrictMath.log(seed.getValue()
+                        / Objects.requireNonNull(other.observations.get(seed.getKey()))
+                                .value()))
                 .toList()));
         Double low = logarithm.low();
         Double high = logarithm.high();
@@ -78,7 +97,7 @@ public record Score(
     }
 
     private boolean isPositive() {
-        return isComplete() && values.values().stream().allMatch(value -> value > 0);
+        return isComplete() && values().values().stream().allMatch(value -> value > 0);
     }
 
     static SummaryStatistics statistics(Collection<Double> values) {

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ProlongedRuns;
+import dev.lockstep.sweep.SweepRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Measures latency, cost and stale reads at the environment's load, without faults. */
 final class SteadyExperiment {
@@ -47,6 +49,7 @@ final class SteadyExperiment {
         StaleReads staleReads = new StaleReads(scenario.initialRecords());
         Run run = trial.prepare(scenario, staleReads);
         RunResult result = trial.run(run);
+        SweepRun measured = trial.lastRun();
         boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
         if (!held || result.operations().succeeded() == 0) {
             String reason = held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
@@ -61,6 +64,8 @@ final class SteadyExperiment {
         COSTS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), "not measured"));
         String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
         STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
+        Stream.concat(COSTS.stream(), STALENESS.stream())
+                .forEach(criterion -> trial.observe(criterion, measured, criterion.name()));
         trial.staleness = staleReads.staleness();
         if (OfferedLoad.exceedsThroughput(scenario, result)
                 || metrics.getOrDefault("succeededShare", 1).doubleValue() < SUSTAINED) {
@@ -81,6 +86,7 @@ final class SteadyExperiment {
     static void scale(ScorecardPlan plan, Trial trial, Scenario cluster) {
         Duration length = plan.schedule().unit();
         RunResult result = trial.run(loaded(cluster, plan, length));
+        SweepRun measured = trial.lastRun();
         boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
         Map<String, Number> metrics = held ? MetricValues.of(result) : Map.of();
         for (Criterion criterion : List.of(Criterion.LATENCY_P50, Criterion.MESSAGES)) {
@@ -88,6 +94,7 @@ final class SteadyExperiment {
                     criterion.at(cluster.nodes()),
                     metrics.get(criterion.name()),
                     held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
+            trial.observe(criterion.at(cluster.nodes()), measured, criterion.name());
         }
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.SweepRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,9 @@ final class Trial {
 
     /** The criteria whose true value may be higher. */
     final List<Criterion> lowerBounds = new ArrayList<>();
+
+    /** The values whose intervals may be unreliable, with what their runs show about other seeds. */
+    final Map<Criterion, Observation> observations = new LinkedHashMap<>();
 
     final List<CapacityExperiment.Step> curve = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
@@ -75,12 +79,22 @@ final class Trial {
             part.values.forEach((criterion, value) -> values.merge(criterion, value / count, Double::sum));
             part.absent.forEach((criterion, reason) ->
                     absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
+            part.observations.forEach((criterion, one) -> observations.put(
+                    criterion, addPart(observations.getOrDefault(criterion, Observation.of(0)), one, count)));
             runs.addAll(part.runs);
             lowerBounds.addAll(part.lowerBounds);
             notes.addAll(part.notes);
             staleness = staleness.plus(part.staleness);
         }
         values.keySet().removeAll(absent.keySet());
+    }
+
+    private static Observation addPart(Observation sum, Observation part, int parts) {
+        return new Observation(
+                sum.value() + part.value() / parts,
+                false,
+                sum.cliff() + part.cliff() / parts,
+                sum.dependsOnLeader() || part.dependsOnLeader());
     }
 
     Run prepare(Scenario scenario, Observer... observers) {
@@ -118,6 +132,18 @@ final class Trial {
             if (value instanceof LowerBound) {
                 lowerBounds.add(criterion);
             }
+        }
+    }
+
+    SweepRun lastRun() {
+        return runs.get(runs.size() - 1);
+    }
+
+    /** Records that the value of a criterion, if it has one, varies over the seeds as a metric of a run does. */
+    void observe(Criterion criterion, SweepRun run, String metric) {
+        Double value = values.get(criterion);
+        if (value != null) {
+            observations.put(criterion, Observation.in(run, metric, value));
         }
     }
 

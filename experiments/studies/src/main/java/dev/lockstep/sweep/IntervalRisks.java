@@ -122,14 +122,16 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
 
     Map<String, Observation> observations(Map<String, ? extends Number> values) {
         Map<String, Observation> observations = new LinkedHashMap<>();
-        values.forEach((name, value) -> observations.put(
-                name,
-                new Observation(
-                        value.doubleValue(),
-                        value instanceof LowerBound,
-                        cliffMillis.getOrDefault(name.replace("steadyLatency", "latency"), 0.0),
-                        dependsOnLeader(name))));
+        values.forEach((name, value) -> observations.put(name, observation(name, value)));
         return observations;
+    }
+
+    Observation observation(String name, Number value) {
+        return new Observation(
+                value.doubleValue(),
+                value instanceof LowerBound,
+                cliffMillis.getOrDefault(name.replace("steadyLatency", "latency"), 0.0),
+                dependsOnLeader(name));
     }
 
     private boolean dependsOnLeader(String metric) {

@@ -26,6 +26,11 @@ public record Observation(double value, boolean isLowerBound, double cliff, bool
         return isLowerBound ? Float.MAX_VALUE : value;
     }
 
+    /** Returns a value, which may be a {@link LowerBound}, that has the risks of the named metric in a run. */
+    public static Observation in(SweepRun run, String metric, Number value) {
+        return IntervalRisks.of(run.cell().scenario(), run.result()).observation(metric, value);
+    }
+
     /** Returns the metrics of a run by name, in the order of {@link RunFigures}. */
     public static Map<String, Observation> allOf(Scenario scenario, RunResult result) {
         return IntervalRisks.of(scenario, result).observations(RunFigures.of(result));

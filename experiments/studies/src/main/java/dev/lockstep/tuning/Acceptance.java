@@ -112,6 +112,9 @@ final class Acceptance {
             reason += "no improvement";
         } else if (!isEnough) {
             reason += "gain too small";
+        } else if (isSignificant && of.isEmpty() && gain != null && gain.unreliable() != null) {
+            // the search still follows its best guess, but claims no significance
+            reason += "provisional";
         } else {
             reason += String.format(
                     Locale.ROOT,

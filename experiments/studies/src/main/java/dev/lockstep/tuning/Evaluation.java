@@ -4,31 +4,30 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
+import dev.lockstep.sweep.Observation;
 import java.util.List;
 import java.util.SortedMap;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
  * The results of one setting, in seed order.
  *
- * @param values the value of the goal in each run; NaN if a run has none
+ * @param observations the value of the goal in each run; NaN if a run has none
  * @param excesses the amount by which each run violates the bounds, as in
  *     {@link dev.lockstep.threshold.Thresholds#excess}
  * @param violated the number of seeds that violated each bound, for the violated bounds only
  * @param failures the capsules of the runs in which a check failed
  * @param service how well each run served its clients
- * @param isLowerBound whether the goal is only a lower bound in some run
  */
 record Evaluation(
-        List<Double> values,
+        List<Observation> observations,
         List<Double> excesses,
         SortedMap<String, Integer> violated,
         List<Capsule> failures,
-        List<ServiceLevel> service,
-        boolean isLowerBound) {
+        List<ServiceLevel> service) {
 
     Evaluation {
-        values = List.copyOf(values);
+        observations = List.copyOf(observations);
         excesses = List.copyOf(excesses);
         violated = ImmutableSortedMap.copyOfSorted(violated);
         failures = List.copyOf(failures);
@@ -38,7 +37,16 @@ record Evaluation(
     /** Creates an evaluation with exact values and no clients. */
     Evaluation(
             List<Double> values, List<Double> excesses, SortedMap<String, Integer> violated, List<Capsule> failures) {
-        this(values, excesses, violated, failures, List.of(), false);
+        this(values.stream().map(Observation::of).toList(), excesses, violated, failures, List.of());
+    }
+
+    List<Double> values() {
+        return observations.stream().map(Observation::value).toList();
+    }
+
+    /** Returns whether the goal is only a lower bound in some run. */
+    boolean isLowerBound() {
+        return observations.stream().anyMatch(Observation::isLowerBound);
     }
 
     /** Returns whether every seed met all bounds. */
@@ -48,19 +56,17 @@ record Evaluation(
 
     /** Returns whether the goal has a value for every seed. */
     boolean hasValues() {
-        return values.stream().noneMatch(value -> value.isNaN());
+        return values().stream().noneMatch(value -> value.isNaN());
     }
 
     /** Returns whether the values describe the setting: no check failed, and every seed has a finite value. */
     boolean isMeasured() {
-        return failures.isEmpty() && values.stream().allMatch(Double::isFinite);
+        return failures.isEmpty() && values().stream().allMatch(Double::isFinite);
     }
 
     /** Returns the estimate of the goal over the seeds. */
     Estimate value() {
-        SummaryStatistics sample = new SummaryStatistics();
-        values.forEach(sample::addValue);
-        return Estimate.ofMetric(Metric.Unit.NUMBER, sample).marked(isLowerBound ? Estimate.Bound.LOWER : null, null);
+        return MetricSample.of(observations).estimate(Metric.Unit.NUMBER);
     }
 
     /** Returns the mean amount by which a run violates the bounds. */
@@ -70,6 +76,6 @@ record Evaluation(
 
     /** Returns the number of seeds. */
     int seeds() {
-        return values.size();
+        return observations.size();
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Estimate.Bound;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
 import java.util.Collection;
@@ -97,18 +98,28 @@ public record Goal(
         Double deviation = estimate.standardDeviation();
         Double halfWidth = estimate.halfWidth();
         return new Estimate(
-                estimate.runs(),
-                better(estimate.mean()) / base,
-                deviation == null ? null : (Double) (deviation / base),
-                halfWidth == null ? null : (Double) (halfWidth / base));
+                        estimate.runs(),
+                        better(estimate.mean()) / base,
+                        deviation == null ? null : (Double) (deviation / base),
+                        halfWidth == null ? null : (Double) (halfWidth / base))
+                .marked(boundOfGain(estimate.bound()), estimate.unreliable());
     }
 
     /** Returns the relative gain of one setting over another, or null if it is unknown. Over a lower bound, it is one too. */
     @Nullable
     Estimate gain(Evaluation before, Evaluation after) {
-        Estimate gain =
-                isComparable(before, after) ? gain(Difference.of(name, "", before.values(), after.values())) : null;
-        return gain != null && before.isLowerBound() ? gain.marked(Estimate.Bound.LOWER, null) : gain;
+        return isComparable(before, after) ? gain(difference(before, after)) : null;
+    }
+
+    private @Nullable Bound boundOfGain(@Nullable Bound ofDifference) {
+        if (isMaximized || ofDifference == null || ofDifference == Bound.UNKNOWN) {
+            return ofDifference;
+        }
+        return ofDifference == Bound.LOWER ? Bound.UPPER : Bound.LOWER;
+    }
+
+    Difference difference(Evaluation before, Evaluation after) {
+        return Difference.ofObservations(name, "", before.observations(), after.observations());
     }
 
     /** Returns whether the values of two settings can prove that the second is better. */

@@ -1,11 +1,13 @@
 package dev.lockstep.tuning;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Arms;
+import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepRun;
@@ -101,12 +103,11 @@ final class RunEvaluator implements Evaluator {
     private final class Tally {
 
         private final Scenario scenario;
-        private final List<Double> values = new ArrayList<>();
+        private final List<Observation> values = new ArrayList<>();
         private final List<Double> excesses = new ArrayList<>();
         private final SortedMap<String, Integer> violated = new TreeMap<>();
         private final List<Capsule> failures = new ArrayList<>();
         private final List<ServiceLevel> service = new ArrayList<>();
-        private boolean isLowerBound;
 
         Tally(Scenario scenario) {
             this.scenario = scenario;
@@ -122,13 +123,13 @@ final class RunEvaluator implements Evaluator {
             bounds.addSimulated(run.cell().scenario(), result, Map.of(), "");
             bounds.crossed().forEach(bound -> violated.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));
-            values.add(measure.value(result).orElse(Double.NaN));
+            double value = measure.value(result).orElse(Double.NaN);
+            values.add(Observation.in(run, measure.figure(), LowerBound.when(measure.isLowerBound(result), value)));
             service.add(ServiceLevel.of(scenario, result));
-            isLowerBound |= measure.isLowerBound(result);
         }
 
         Evaluation evaluation() {
-            return new Evaluation(values, excesses, violated, failures, service, isLowerBound);
+            return new Evaluation(values, excesses, violated, failures, service);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.tuning;
 
-import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
@@ -188,7 +187,7 @@ public final class Tuner {
                 value(start),
                 value(found),
                 plan.goal().gain(start, found),
-                isComparable ? Difference.of(plan.goal().name(), "", start.values(), found.values()) : null,
+                isComparable ? plan.goal().difference(start, found) : null,
                 List.copyOf(found.violated().keySet()));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Observation;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,15 @@ class SteadyExperimentTest {
     void theOrderOfTheRegionsDoesNotDecideTheLatency() {
         assertThat(pbftMedian("us-east-1, us-west-2, eu-west-1, ap-southeast-2"))
                 .isCloseTo(pbftMedian("ap-southeast-2, eu-west-1, us-west-2, us-east-1"), withinPercentage(5));
+    }
+
+    @Test
+    void theLatencyOfAnElectedLeaderDependsOnItsRegion() {
+        Trial trial = steady(plan("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}"), 1);
+        Observation median = Objects.requireNonNull(trial.observations.get(Criterion.LATENCY_P50));
+
+        assertThat(median.dependsOnLeader()).isTrue();
+        assertThat(median.value()).isEqualTo(trial.values.get(Criterion.LATENCY_P50));
     }
 
     @Test

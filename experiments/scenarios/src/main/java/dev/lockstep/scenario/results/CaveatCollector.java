@@ -19,6 +19,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.workload.Script;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Records what decided the metrics of a run and is not evident from them: its window, its leaders and its clients' timeout. */
 final class CaveatCollector {
@@ -44,19 +46,11 @@ final class CaveatCollector {
 
     /** Adds the caveats and the leaders' regions to a result that has its window, faults and metrics. */
     void addTo(RunResultBuilder result) {
-        if (result.faults.stream().anyMatch(NodeExits::isExit)) {
-            result.caveats.add(new RunNote(Kind.NODE_EXIT, "", 0));
-        }
         WindowResult window = result.window;
-        if (window == null) {
-            return;
-        }
-        if (!window.wholeRun()) {
-            startup(window, result.measures).ifPresent(result.caveats::add);
-            faultsOutside(window, result.faults).ifPresent(result.caveats::add);
-        }
-        retryTimeout().ifPresent(result.caveats::add);
-        if (!elections.isEmpty() && scenario.network().topology() instanceof Topology.Regions regions) {
+        result.caveats.addAll(caveats(window, result.faults, result.measures));
+        if (window != null
+                && !elections.isEmpty()
+                && scenario.network().topology() instanceof Topology.Regions regions) {
             Cluster cluster = scenario.cluster();
             List<String> regionOf = IntStream.range(0, cluster.replicas() + cluster.clients())
                     .mapToObj(node -> regions.regionOf(node, cluster))
@@ -66,6 +60,23 @@ final class CaveatCollector {
                 fixedLeader(regionOf).ifPresent(result.caveats::add);
             }
         }
+    }
+
+    /** Returns the caveats that apply on every host. */
+    List<RunNote> caveats(@Nullable WindowResult window, List<FaultWindow> faults, Map<String, Number> metrics) {
+        List<RunNote> caveats = new ArrayList<>();
+        if (faults.stream().anyMatch(NodeExits::isExit)) {
+            caveats.add(new RunNote(Kind.NODE_EXIT, "", 0));
+        }
+        if (window == null) {
+            return caveats;
+        }
+        if (!window.wholeRun()) {
+            startup(window, metrics).ifPresent(caveats::add);
+            faultsOutside(window, faults).ifPresent(caveats::add);
+        }
+        retryTimeout().ifPresent(caveats::add);
+        return caveats;
     }
 
     private Optional<RunNote> startup(WindowResult window, Map<String, Number> metrics) {

@@ -281,7 +281,8 @@ public final class ResultCollector {
                 measurements.ofCluster().overTime(endNanos),
                 nodeNames(),
                 window,
-                lowerBounds);
+                lowerBounds,
+                new CaveatCollector(scenario, measurements, roles, endNanos).caveats(window, windows, measures));
     }
 
     private @Nullable List<String> nodeNames() {

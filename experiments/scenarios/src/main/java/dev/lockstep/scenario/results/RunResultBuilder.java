@@ -151,6 +151,7 @@ public final class RunResultBuilder {
         result.clusterOverTime = real.clusterOverTime();
         result.nodeNames = real.nodeNames();
         result.window = real.window();
+        result.caveats.addAll(real.caveats());
         result.lowerBounds.addAll(real.lowerBounds());
         SortedMap<String, Number> measures = new TreeMap<>(real.measures());
         measures.putAll(ResourceValues.of(real));
