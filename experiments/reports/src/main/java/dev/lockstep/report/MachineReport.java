@@ -68,7 +68,8 @@ final class MachineReport {
                 max.longValue() == 0
                         ? "none was unavailable after its first election"
                         : "up to " + ReportNumbers.integer(max.longValue()) + " unavailable at once, for "
-                                + ReportNumbers.thousandths(seconds.doubleValue()) + " group-seconds in all");
+                                + ReportNumbers.above(seconds) + ReportNumbers.thousandths(seconds.doubleValue())
+                                + " group-seconds in all");
     }
 
     /** Describes the imbalance of the machines, if it was measured. */

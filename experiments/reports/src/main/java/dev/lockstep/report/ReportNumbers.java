@@ -34,8 +34,12 @@ final class ReportNumbers {
     /** Formats a number with three decimals, or with none if it is an integer. */
     static String of(Number value) {
         double number = value.doubleValue();
-        return (value instanceof LowerBound ? ABOVE : "")
-                + (NumberFormats.isInteger(number) ? integer(value.longValue()) : thousandths(number));
+        return above(value) + (NumberFormats.isInteger(number) ? integer(value.longValue()) : thousandths(number));
+    }
+
+    /** Returns the prefix of a lower bound, or an empty string. */
+    static String above(Number value) {
+        return value instanceof LowerBound ? ABOVE : "";
     }
 
     /** Returns the suffix for a mean to which only some of the runs contributed; empty if all did. */

@@ -38,8 +38,8 @@ final class RunHeadlines {
         }
         return block(ofProtocol(metrics, result.measures().keySet()).map(name -> {
             MetricLabel label = MetricLabel.of(metrics, name);
-            double value = Objects.requireNonNull(result.measures().get(name)).doubleValue();
-            return new Headlines.Item(label.title(), number(value), "");
+            Number value = Objects.requireNonNull(result.measures().get(name));
+            return new Headlines.Item(label.title(), ReportNumbers.above(value) + number(value.doubleValue()), "");
         }));
     }
 

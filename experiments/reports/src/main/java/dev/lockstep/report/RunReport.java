@@ -347,8 +347,8 @@ public final class RunReport {
         if (messages != null && bytes != null) {
             table.row(
                     result.window() == null ? "per operation" : "per operation in the window",
-                    ReportNumbers.hundredths(messages.doubleValue()),
-                    ReportNumbers.hundredths(bytes.doubleValue()));
+                    ReportNumbers.above(messages) + ReportNumbers.hundredths(messages.doubleValue()),
+                    ReportNumbers.above(bytes) + ReportNumbers.hundredths(bytes.doubleValue()));
         }
         result.drops().forEach((reason, count) -> {
             if (count > 0) {

@@ -159,7 +159,10 @@ public final class MetricValues {
         long bytes = sum(result, false);
         values.put("messages", messages);
         values.put("bytes", bytes);
-        long succeeded = result.operations().succeeded();
+        // traffic includes the warm-up of a real run, which its operation counts omit
+        long succeeded = Math.max(
+                result.operations().succeeded(),
+                result.succeededPerSecond().stream().mapToLong(Long::longValue).sum());
         if (succeeded > 0) {
             values.put("messagesPerOperation", (double) messages / succeeded);
             values.put("bytesPerOperation", (double) bytes / succeeded);

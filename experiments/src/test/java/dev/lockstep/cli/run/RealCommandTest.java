@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.RealResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +44,37 @@ class RealCommandTest {
                         "including the state of the checks",
                         "No verdict on memory leaks",
                         "all checks held, on the record of ");
+    }
+
+    @Test
+    void aFaultOutsideTheWindowIsNotedForBothRuns() {
+        Output output = execute(
+                "--warm-up=0s",
+                "--set",
+                "duration=1s",
+                "--set",
+                "window.until=400ms",
+                "--set",
+                "faults=[{crash: {node: 2, at: 500ms}}]");
+        assertThat(output.out)
+                .as(output.err)
+                .containsPattern("note: 1 fault began outside the measurement window.*impact\\R");
+    }
+
+    @Test
+    void theWarmUpDoesNotInflateTheMessagesPerOperation() {
+        Output output = execute("--warm-up=800ms", "--set", "duration=1s", "--json");
+        RealResult real = LockstepMapper.json()
+                .bind(LockstepMapper.json().readTree(output.out).path("real"), RealResult.class);
+        Map<String, Number> values = MetricValues.of(real.asRunResult());
+        long successes =
+                real.succeededPerSecond().stream().mapToLong(Long::longValue).sum();
+
+        assertThat(successes).isGreaterThan(real.operations().succeeded());
+        assertThat(values)
+                .containsEntry(
+                        "messagesPerOperation",
+                        values.getOrDefault("messages", 0).doubleValue() / successes);
     }
 
     /** No event fits in a datagram, so only push-pull spreads them. The partition starts fallback pings. */
