@@ -2,7 +2,6 @@ package dev.lockstep.threads.scheduler;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.MapMaker;
-import com.google.common.collect.Ordering;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProcessExit;
@@ -269,8 +268,8 @@ public final class GapTracker {
         }
         loggedNanos = incarnation.scheduler.nowNanos();
         lastError = line.level() == LogLine.Level.ERROR ? text : "";
-        if (justLogged != null) {
-            justLogged.prominence = Ordering.<Prominence>natural().max(justLogged.prominence, Prominence.of(line));
+        if (justLogged != null && Prominence.of(line).compareTo(justLogged.prominence) > 0) {
+            justLogged.prominence = Prominence.of(line);
         }
     }
 
