@@ -8,6 +8,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -37,6 +38,20 @@ class InvarianceTest {
     /** Absent without a fault, and 0 with a harmless one. */
     private static final List<String> OF_FAULTS = List.of("outageMaxSeconds", "recoveryMaxSeconds");
 
+    /** The known exceptions, as patterns of the system, the change and the metric. */
+    private static final List<String> EXCEPTIONS = List.of(
+            // without a leader and a quorum, no fault is known to be harmless, so it ends the start-up
+            ".*(gossip|anti-entropy|rumor|swim|queue|memberlist).* HARMLESS_FAULT startupSeconds",
+            ".*broadcast HARMLESS_FAULT (startupSeconds|latencyDeviationMillis)",
+            // the first broadcasts build the tree, and it is deeper if nodes are still joining
+            ".*broadcast (.* relativeMessageRedundancy|LATER_START lastDelivery.*)",
+            // each client uses one replica, so few clients load them unevenly
+            ".*(gossip|anti-entropy|queue) MORE_CLIENTS .*MaxShare",
+            // it stores nothing, so reads miss ever more writes
+            ".*queue (LONGER_RUN|EARLIER_STOP) stale.*",
+            // a state sync carries the recent events, whose buffer fills over minutes
+            ".*memberlist.* LONGER_RUN bytesPerOperation");
+
     private record Run(Scenario scenario, long seed) {}
 
     private final Map<Run, Map<String, Number>> measured = new HashMap<>();
@@ -58,7 +73,8 @@ class InvarianceTest {
         for (long seed : LawsTest.seeds(1, 2)) {
             for (Change change : Change.values()) {
                 Predicate<String> isInvariant =
-                        name -> Change.declaredBy(name).orElseThrow().contains(change);
+                        name -> Change.declaredBy(name).orElseThrow().contains(change)
+                                && EXCEPTIONS.stream().noneMatch((system + " " + change + " " + name)::matches);
                 moved(benchmark(system, seed), change, isInvariant)
                         .forEach((metric, values) ->
                                 moved.add("scenario " + seed + ", " + change + " | " + metric + ": " + values));
@@ -115,7 +131,7 @@ class InvarianceTest {
         return suspects;
     }
 
-    /** Returns 0 within the tolerance. NaN, which stands for an absent value, ranks highest. */
+    /** Returns 0 within the tolerance. NaN, which stands for an absent value or a lower bound, ranks highest. */
     private static int direction(double one, double other) {
         return Math.abs(one - other) <= TOLERANCE * Math.max(Math.abs(one), Math.abs(other))
                 ? 0
@@ -123,10 +139,10 @@ class InvarianceTest {
     }
 
     private double value(Scenario scenario, long seed, String metric) {
-        return measured.computeIfAbsent(
+        Number value = measured.computeIfAbsent(
                         new Run(scenario, seed), run -> MetricValues.of(Runner.run(run.scenario(), run.seed())))
-                .getOrDefault(metric, OF_FAULTS.contains(metric) ? 0 : Double.NaN)
-                .doubleValue();
+                .getOrDefault(metric, OF_FAULTS.contains(metric) ? 0 : Double.NaN);
+        return value instanceof LowerBound ? Double.NaN : value.doubleValue();
     }
 
     private static Scenario with(Scenario scenario, List<String> assignments) {

@@ -2,6 +2,7 @@ package dev.lockstep.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
@@ -9,6 +10,7 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +96,7 @@ class OrderTest {
             Number other = reference.get(name);
             if (name.matches(OF_SERVICE)
                     && other != null
+                    && Math.abs(other.doubleValue() - value.doubleValue()) > slack(name, worse.result)
                     && !(value instanceof LowerBound)
                     && Grader.rate(
                                     MetricRegistry.common().require(name),
@@ -106,5 +109,17 @@ class OrderTest {
                         + " became " + value);
             }
         });
+    }
+
+    /** Returns by how much the two kinds of metric that are not strictly ordered may improve. */
+    private static double slack(String metric, RunResult worse) {
+        if (metric.equals("failedShare")) {
+            // a request that one system has rejected may still be in flight in the other
+            WindowRequests requests = worse.window().requests();
+            return (requests.operations().pending() - requests.overdue())
+                    / (double) requests.operations().invoked();
+        }
+        // the threshold of an outage rises with the latency, up to a second
+        return metric.matches(".*([dD]owntime|outageMax)Seconds") ? 1 : 0;
     }
 }

@@ -91,7 +91,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
                 from,
                 until,
                 milestones,
-                new WindowBounds(LoadPeriods.since(from), groups, true, 0, List.of()));
+                new WindowBounds(LoadPeriods.since(from), groups, true, 0, 0, List.of()));
     }
 
     /** Creates an observer that also records the latencies of a measurement window. */

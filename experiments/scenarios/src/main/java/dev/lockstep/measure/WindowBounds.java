@@ -24,6 +24,7 @@ public final class WindowBounds {
     private final boolean isFixed;
     private final long settlingNanos;
     private final long protocolReadyNanos;
+    private final long clientsReadyNanos;
     private final NavigableSet<Long> disturbancesNanos;
 
     /** The opening, once it has passed. */
@@ -34,6 +35,7 @@ public final class WindowBounds {
      *
      * @param isFixed whether the window opens with the load, regardless of the start-up
      * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice
+     * @param clientsReadyNanos when the last of many clients is expected to have made its first request
      * @param disturbancesNanos the times of administrative actions and load peaks
      */
     public WindowBounds(
@@ -41,12 +43,14 @@ public final class WindowBounds {
             int groups,
             boolean isFixed,
             long protocolReadyNanos,
+            long clientsReadyNanos,
             Collection<Long> disturbancesNanos) {
         this.load = load;
         this.isFixed = isFixed;
         this.settlingNanos = Math.min(Startup.SETTLING_NANOS, load.nanosBetween(0, NEVER) / MIN_SETTLINGS_PER_LOAD + 1);
         this.startup = new Startup(groups, settlingNanos);
         this.protocolReadyNanos = protocolReadyNanos;
+        this.clientsReadyNanos = clientsReadyNanos;
         this.disturbancesNanos = ImmutableSortedSet.copyOf(disturbancesNanos);
     }
 
@@ -66,7 +70,9 @@ public final class WindowBounds {
             return load.startNanos();
         }
         long readyNanos = startup.readyNanos();
-        long settledNanos = readyNanos == NEVER ? NEVER : Math.max(readyNanos + settlingNanos, protocolReadyNanos);
+        long settledNanos = readyNanos == NEVER
+                ? NEVER
+                : Math.max(Math.max(readyNanos, clientsReadyNanos) + settlingNanos, protocolReadyNanos);
         return Math.max(load.startNanos(), Math.min(settledNanos, firstDisturbanceNanos()));
     }
 

@@ -19,7 +19,10 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.scenario.checks.CheckedRun;
+import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Peak;
+import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Script;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /** Sets up the measurement window of a run, and assembles its {@link WindowResult}. */
 public final class WindowCollector {
     private static final int BUSIEST_NODES = 16;
+
+    /** The first requests of this many clients are too few to wait for. */
+    private static final int FEW_CLIENTS = 16;
 
     private final CheckedRun run;
     private final WindowBounds bounds;
@@ -66,12 +72,26 @@ public final class WindowCollector {
                 .forEach(action -> disturbancesNanos.add(action.at().toNanos()));
         Peak.of(scenario.workload(), scenario.duration()).forEach(peak -> disturbancesNanos.add(peak.fromNanos()));
         boolean isFixed = window.from() != null || scenario.workload() instanceof Script;
+        LoadPeriods load = window.periods(scenario.workload(), warmUp, loadEnd);
         return new WindowBounds(
-                window.periods(scenario.workload(), warmUp, loadEnd),
+                load,
                 scenario.groups(),
                 isFixed,
                 protocolReadyNanos(scenario),
+                clientsReadyNanos(scenario, load),
                 disturbancesNanos);
+    }
+
+    /** The first request of a client also finds the leader. It takes about n ln n random arrivals to reach n clients. */
+    private static long clientsReadyNanos(Scenario scenario, LoadPeriods load) {
+        int clients = scenario.clients();
+        if (clients > FEW_CLIENTS
+                && scenario.workload() instanceof OpenLoop open
+                && open.rate() instanceof Rate.Steady rate) {
+            long nanos = (long) (clients * StrictMath.log(clients) / rate.perSecond() * NANOS_PER_SECOND);
+            return open.start().toNanos() + Math.min(nanos, (load.endNanos() - load.startNanos()) / 3);
+        }
+        return 0;
     }
 
     private static long protocolReadyNanos(Scenario scenario) {
