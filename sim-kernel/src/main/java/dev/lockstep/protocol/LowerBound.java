@@ -27,6 +27,11 @@ public final class LowerBound extends Number {
         return isCensored ? new LowerBound(value.doubleValue()) : value;
     }
 
+    /** Returns the highest true value that a number allows. */
+    public static double highest(Number value) {
+        return value instanceof LowerBound ? Double.POSITIVE_INFINITY : value.doubleValue();
+    }
+
     /** Returns the sorted names of the values that are lower bounds, together with other names. */
     public static List<String> namesIn(Map<String, ? extends Number> values, Collection<String> others) {
         SortedSet<String> names = new TreeSet<>(others);

@@ -6,6 +6,7 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
@@ -296,7 +297,8 @@ public final class MetricRegistry {
     }
 
     /**
-     * Returns the value of a metric in a run. The result is empty, rather than zero, if the metric was not measured.
+     * Returns the value of a metric in a run. The result is empty, rather than zero, if the metric was not measured. It
+     * is infinite if the run shows only a {@link Metrics#lowerBound}.
      *
      * @throws InvalidInputException if the metric is neither registered nor reported by the run; the message suggests
      *     similar names
@@ -304,6 +306,6 @@ public final class MetricRegistry {
     public OptionalDouble value(RunResult result, String name) {
         Map<String, Number> values = MetricValues.of(result);
         Number value = values.get(withReported(values.keySet()).require(name).name());
-        return value == null ? OptionalDouble.empty() : OptionalDouble.of(value.doubleValue());
+        return value == null ? OptionalDouble.empty() : OptionalDouble.of(LowerBound.highest(value));
     }
 }

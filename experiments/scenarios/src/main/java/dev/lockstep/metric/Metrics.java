@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
@@ -19,7 +20,7 @@ public final class Metrics {
     /** Successful operations per second. */
     public static final Metric THROUGHPUT = common("throughput");
 
-    /** Mean latency of successful operations, in milliseconds. */
+    /** Mean latency, in milliseconds. */
     public static final Metric LATENCY_MEAN = common("latency.mean");
 
     /** Median latency, in milliseconds. */
@@ -49,7 +50,7 @@ public final class Metrics {
     /** Number of successful operations. */
     public static final Metric OPERATIONS_SUCCEEDED = common("operationsSucceeded");
 
-    /** Fraction of the invoked operations that succeeded. */
+    /** Fraction of the requests that succeeded, without those in flight. */
     public static final Metric SUCCESS_RATIO = common("succeededShare");
 
     /** Fraction of the requests that succeeded within the deadline. */
@@ -142,7 +143,7 @@ public final class Metrics {
 
     /**
      * Returns the value of a metric in a run, in the metric's unit. The result is empty, rather than zero, if the
-     * metric was not measured.
+     * metric was not measured. It is infinite if the run shows only a {@link #lowerBound}, so that it meets no upper bound.
      *
      * @throws IllegalArgumentException if the run was simulated and the metric is a resource of real runs
      */
@@ -153,7 +154,17 @@ public final class Metrics {
         }
         return value == null || HeapProbing.distorts(metric.name(), result)
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(value.doubleValue());
+                : OptionalDouble.of(LowerBound.highest(value));
+    }
+
+    /**
+     * Returns the value that a metric exceeds if the run ended before the wait that it measures, as with an unserved request or an
+     * open outage. Otherwise the result is empty.
+     */
+    public static OptionalDouble lowerBound(RunResult result, Metric metric) {
+        return MetricValues.of(result).get(metric.name()) instanceof LowerBound bound
+                ? OptionalDouble.of(bound.doubleValue())
+                : OptionalDouble.empty();
     }
 
     /** Like {@link #value(RunResult, Metric)}, for a run on real threads or processes. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.protocol.LowerBound;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,8 @@ class MeasurementWindowTest {
         RunResult stored = LockstepMapper.json()
                 .bind(LockstepMapper.json().readTree(LockstepMapper.json().write(result)), RunResult.class);
 
+        assertThat(Metrics.value(result, Metrics.LATENCY_P99)).hasValue(Double.POSITIVE_INFINITY);
+        assertThat(Metrics.lowerBound(result, Metrics.LATENCY_P99)).hasValueCloseTo(waitedMillis, withinPercentage(3));
         for (String metric : List.of("latencyP99Millis", "steadyLatencyP99Millis")) {
             Number value = MetricValues.of(stored).get(metric);
             assertThat(value).isInstanceOf(LowerBound.class);
