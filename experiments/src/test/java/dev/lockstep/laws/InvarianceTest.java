@@ -47,8 +47,6 @@ class InvarianceTest {
             ".*broadcast (.* relativeMessageRedundancy|LATER_START lastDelivery.*)",
             // each client uses one replica, so few clients load them unevenly
             ".*(gossip|anti-entropy|queue) MORE_CLIENTS .*MaxShare",
-            // it stores nothing, so reads miss ever more writes
-            ".*queue (LONGER_RUN|EARLIER_STOP) stale.*",
             // a state sync carries the recent events, whose buffer fills over minutes
             ".*memberlist.* LONGER_RUN bytesPerOperation");
 

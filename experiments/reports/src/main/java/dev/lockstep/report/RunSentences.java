@@ -18,12 +18,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The prose parts of a run's report, for both terminals and pages. */
 final class RunSentences {
 
     private static final int MANY_INTERRUPTIONS = 10;
+    private static final List<String> OF_SPREADING = List.of(
+            "deliveryRatio",
+            "tLastSeconds",
+            "reliability",
+            "lastDeliverySeconds",
+            "userEventMedianSeconds",
+            "writeSpreadMedianSeconds",
+            "lastDetectionMeanSeconds");
 
     private RunSentences() {}
 
@@ -131,6 +140,15 @@ final class RunSentences {
         return interruptions.longValue() == outages
                 ? counted
                 : ReportNumbers.counted(interruptions.longValue(), "interruption") + " (" + counted + ")";
+    }
+
+    /** Lists how far and how fast gossip spreads, because its latency shows only the response of the first replica. */
+    static Optional<String> spread(RunResult result) {
+        return Optional.of(result.measures().entrySet().stream()
+                        .filter(metric -> OF_SPREADING.contains(metric.getKey()))
+                        .map(metric -> metric.getKey() + " " + ReportNumbers.of(metric.getValue()))
+                        .collect(Collectors.joining(", ")))
+                .filter(text -> !text.isEmpty());
     }
 
     /** Describes the expiries and the closest call, if the workload renews leases. */

@@ -301,6 +301,7 @@ final class RunSummary {
                 NumberFormats.fixed(measured.requests().operationsPerSecond(), 1) + " successful operations/s"));
         add(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2);
         RunSentences.unserved(result).ifPresent(text -> add(labelled("unserved", text)));
+        RunSentences.spread(result).ifPresent(text -> add(labelled("spreading", text)));
         RunSentences.leases(result).ifPresent(text -> add(labelled("leases", text)));
         if (isAlone()) {
             add(RunSentences.counts(result.operations()), 2);

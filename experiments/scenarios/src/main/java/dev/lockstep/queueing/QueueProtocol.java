@@ -79,7 +79,7 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
                 Metric.count("waits", "Operations whose service began.").neutral(),
                 Metric.millis(
                                 "waitMeanMillis",
-                                "Mean time from the arrival of an operation to the start of its service.")
+                                "Mean time from the invocation of an operation to the start of its service, including the network delay to the server.")
                         .lowerIsBetter()
                         .absentWhen("too few operations were served"),
                 Metric.millis("waitHalfWidthMillis", "Half width of the 99 % confidence interval of the mean wait.")

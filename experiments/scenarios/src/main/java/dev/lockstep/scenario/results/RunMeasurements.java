@@ -213,6 +213,8 @@ public final class RunMeasurements {
     private boolean mayReadStale(Deployment<?> deployment) {
         return cluster.clients() > 0
                 && deployment.protocol().servesReads()
+                // its servers store no data
+                && !scenario.protocol().equals("queue")
                 && (scenario.checksLinearizability() || !deployment.isLinearizable());
     }
 
