@@ -57,7 +57,8 @@ class RenewalsTest {
         RunResult result = run(ONE_HOLDER + "faults: [{crash: {node: " + node + ", at: 20s}}]", "progress");
 
         assertThat(metric(result, "leaseExpiries")).isEqualTo(1);
-        assertThat(metric(result, "longestRenewalSeconds")).isBetween(8.5, 9.0);
+        assertThat(result.lowerBounds()).contains("longestRenewalSeconds");
+        assertThat(result.measures().get("longestRenewalSeconds").doubleValue()).isBetween(8.5, 9.0);
     }
 
     @Test

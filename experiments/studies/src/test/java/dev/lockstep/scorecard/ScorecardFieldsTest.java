@@ -46,6 +46,7 @@ class ScorecardFieldsTest {
             "ignoredSettings=[log-level]",
             "presetNotes=[assumed a version]",
             "deadline=3s",
+            "window={from: 3s}",
             "memory={limit: 1GiB}",
             "faultModel={except: [clock]}",
             "machines={count: 8}",

@@ -110,7 +110,7 @@ class ExploredChecksTest {
 
     @Test
     void aWorkloadWithUnsupportedOperationsGetsAWarning() {
-        assertThat(Scenario.fromYaml("{protocol: rumor, workload: {openLoop: {}}}")
+        assertThat(Scenario.fromYaml("{protocol: rumor, workload: {openLoop: {operations: {readShare: 0.5}}}}")
                         .notes())
                 .singleElement()
                 .asString()
