@@ -65,6 +65,7 @@ class FileAccessTest {
             "data.TextFiles",
             "data.TextLimits",
             "data.UserClasses",
+            "library.Library",
             "scenario.InvariantClasses",
             "scenario.MeasuredParts",
             "scenario.ReplicaSettings",

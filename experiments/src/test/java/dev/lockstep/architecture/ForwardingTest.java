@@ -37,6 +37,7 @@ class ForwardingTest {
             "FinalBacklogGuard.observe",
             "RenewalLoad.observe",
             "RenewalLoad.start",
+            "UndecidedRuns.completed",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",
             "SerialLoop$Output.cancelTimer");
@@ -44,10 +45,10 @@ class ForwardingTest {
     /** Deliberate exceptions. Each pattern must match the whole of a problem's description. */
     private static final List<Exemption> EXEMPTIONS = List.of(
             new Exemption(
-                    "(BenchAdvice|ClientAudit|EventStreamChecker|RecoveredIsStable|RoleTimeline|EventRecorder)\\..*|PreviousRoles.observe .*",
+                    "(BenchAdvice|ClientAudit|EventStreamChecker|RecoveredIsStable|RoleTimeline|EventRecorder|FaultHarm|LeaseMeasure)\\..*|PreviousRoles.observe .*",
                     "queries an object that is notified separately"),
             new Exemption(
-                    "(ReplicatedState|ScenarioSimplifier|ShardedSweep|Value)\\..*|(SignedNewView|.*ViewChange).kindName .*",
+                    "(ReplicatedState|ScenarioSimplifier|SaturationEvaluator|ShardedSweep|Value)\\..*|(SignedNewView|.*ViewChange).kindName .*",
                     "is composed of parts, and does not stand in for one"),
             new Exemption(
                     "Medley.(name|description|isForClients) .*|RaftInvariants.(name|interests|examined) .*",

@@ -77,8 +77,10 @@ class MetricRegistryTest {
         MetricRegistry metrics = MetricRegistry.of(scenario);
 
         assertThat(metrics.value(result, "latency.p99"))
-                .hasValue(result.latency().p99Millis());
+                .hasValue(result.window().requests().latency().p99Millis());
         assertThat(metrics.value(result, "latencyP99Millis"))
+                .hasValue(result.window().requests().latency().p99Millis());
+        assertThat(metrics.value(result, "wholeRun.latency.p99"))
                 .hasValue(result.latency().p99Millis());
         assertThat(metrics.value(result, "failed")).hasValue(0);
         assertThat(metrics.value(result, "recoveryMaxSeconds")).isEmpty();

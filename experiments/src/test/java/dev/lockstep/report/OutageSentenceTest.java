@@ -20,7 +20,9 @@ class OutageSentenceTest {
                 duration: 6s
                 """), 1);
 
+        // the run ends during an interruption
         assertThat(RunSentences.unserved(result).orElseThrow())
-                .containsPattern("in \\d+ interruptions \\(1 outage\\), longest [\\d.]+ s, median [\\d.]+ s");
+                .containsPattern(
+                        "in \\d+ interruptions \\(1 outage\\), longest above [\\d.]+ s, median above [\\d.]+ s");
     }
 }

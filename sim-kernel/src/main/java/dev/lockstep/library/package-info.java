@@ -1,4 +1,8 @@
-/** Checks the versions of the libraries that Lockstep shares with the user's build. Internal. */
+/**
+ * Checks the versions of the libraries that Lockstep shares with the user's build.
+ *
+ * <p>Its types are internal.
+ */
 @Internal
 @NullMarked
 package dev.lockstep.library;

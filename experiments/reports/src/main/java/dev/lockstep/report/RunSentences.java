@@ -112,7 +112,8 @@ final class RunSentences {
         }
         // results of older versions have only the outages
         String client = result.measures().containsKey(Availability.LONGEST_UNSERVED)
-                ? "a client for up to " + seconds(result, Availability.LONGEST_UNSERVED) + "; "
+                ? "a client for " + (result.lowerBounds().contains(Availability.LONGEST_UNSERVED) ? "" : "up to ")
+                        + seconds(result, Availability.LONGEST_UNSERVED) + "; "
                 : "";
         if (outages.longValue() == 0) {
             return Optional.of(client + "no outage longer than " + seconds(result, Availability.THRESHOLD));

@@ -28,6 +28,9 @@ public record FaultImpact(
         boolean throughputLost,
         @Default("false") boolean outageOpen) {
 
+    @Internal
+    public FaultImpact {}
+
     /** Creates an impact whose outage has ended. */
     public FaultImpact(String fault, double outageSeconds, @Nullable Double recoverySeconds, boolean throughputLost) {
         this(fault, outageSeconds, recoverySeconds, throughputLost, false);

@@ -98,6 +98,11 @@ public final class BaselineSaveCommand extends Subcommand {
         }
 
         @Override
+        public SweepResult counted(SweepResult result) {
+            return bench.counted(result);
+        }
+
+        @Override
         public void printHeading(PrintStream out) {
             bench.printHeading(out);
         }

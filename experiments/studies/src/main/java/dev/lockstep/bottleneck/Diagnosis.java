@@ -1,5 +1,6 @@
 package dev.lockstep.bottleneck;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.tuning.Goal;
@@ -31,6 +32,7 @@ public record Diagnosis(
     /** The minimum relative gain at which a proposal indicates a bottleneck. */
     public static final double LIMITING = 0.05;
 
+    @Internal
     public Diagnosis {
         findings = List.copyOf(findings);
         tried = List.copyOf(tried);

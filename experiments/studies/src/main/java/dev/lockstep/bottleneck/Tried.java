@@ -1,5 +1,6 @@
 package dev.lockstep.bottleneck;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ public record Tried(
         Effect effect,
         String reason,
         boolean lowerBound) {
+
+    @Internal
+    public Tried {}
 
     /** Creates a result whose value is not a lower bound. */
     public Tried(

@@ -1,5 +1,6 @@
 package dev.lockstep.tuning;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
 import java.util.List;
@@ -37,6 +38,7 @@ public record Tuning(
         List<Capsule> failures,
         boolean held) {
 
+    @Internal
     public Tuning {
         startCrossed = List.copyOf(startCrossed);
         steps = List.copyOf(steps);

@@ -70,9 +70,9 @@ class MetricChangesTest {
     @Test
     void placeholdersAndOldDefinitionsInAnOldBaselineAreNoRegression() {
         isOldFormat = true;
-        expect(compare("messages", List.of(0.0), List.of(ABSENT)), false);
+        expect(compare("catchUpSecondsMax", List.of(0.0), List.of(ABSENT)), false);
         expect(compare("downtimeSeconds", List.of(0.17), List.of(1.2)), false, Kind.REDEFINED);
-        expect(compare("messages", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
+        expect(compare("catchUpSecondsMax", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
     }
 
     @Test

@@ -32,7 +32,7 @@ class TunerTest {
         Tuning tuning = tuner().sampling(0).run();
         assertThat(tuning.steps()).anyMatch(step -> step.path().equals(Step.MODEL) && step.verdict() == Verdict.FAILED);
         assertThat(tuning.failures()).isNotEmpty();
-        assertThat(tuning.held()).isTrue();
+        assertThat(tuning).as("the failures of other settings do not count").matches(Tuning::held);
     }
 
     @Test
