@@ -20,6 +20,7 @@ import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RoleName;
 import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.workload.LoadPeriods;
@@ -163,6 +164,12 @@ final class Quantities implements ToDoubleFunction<String> {
                 Duration.ofNanos(window == null ? 0 : Math.round(window.untilSeconds() * 1e9)));
         double seconds = onlyIf(!load.isEmpty(), load.nanosBetween(0, run.endNanos) / 1e9);
         values.put("$windowSeconds", seconds);
+        values.put(
+                "$drainedBacklog",
+                run.result.caveats().stream()
+                        .filter(note -> note.kind() == RunNote.Kind.STARTUP_BACKLOG)
+                        .mapToDouble(RunNote::value)
+                        .sum());
         // counters are read a little late if a triggered fault opens the window
         values.put("$sampledSeconds", onlyIf(!scenario.faults().hasTrigger(), seconds));
         values.put("$ifWindowOpened", onlyIf(window != null && !window.wholeRun(), 1));

@@ -136,7 +136,8 @@ public final class DiagnosisReport {
         List<String> verdict = new ArrayList<>();
         Optional<Tried> limit = diagnosis.limit();
         if (limit.isEmpty()) {
-            boolean isSure = diagnosis.tried().stream().anyMatch(tried -> tried.effect() != Effect.NOT_COMPARED);
+            boolean isSure = !diagnosis.tried().isEmpty()
+                    && diagnosis.tried().stream().noneMatch(tried -> tried.effect() == Effect.NOT_COMPARED);
             verdict.add(
                     isSure
                             ? "nothing that was tried limits " + goal.name() + " by 5 % or more"

@@ -77,6 +77,9 @@ public final class NoteText {
             case LONG_STARTUP ->
                 "the start-up took more than half of the load" + runs + " (" + upTo + value
                         + " s), so the window is short; use a longer run";
+            case STARTUP_BACKLOG ->
+                "a backlog from the start-up drained in the window" + runs
+                        + ", which raises latency and utilization; start the load later";
             case FAULT_OUTSIDE_WINDOW ->
                 upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
                         + ", so latency and throughput may omit the impact";

@@ -70,6 +70,8 @@ class NoteReportTest {
                 CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | RETRY_BEFORE_ELECTION",
                 CRASH + "protocol: pbft, options: {clients: {retryTimeout: 200ms}} | ''",
                 "protocol: raft, duration: 5s, " + SLOW + " | LONG_STARTUP",
+                "protocol: raft, nodes: 1, duration: 20s, costs: {apply: 1ms}, workload: {openLoop: {rate: 700, operations: {readShare: 0}}}, "
+                        + SLOW + " | STARTUP_BACKLOG",
                 "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW + " | TOO_SHORT",
                 "protocol: raft, duration: 9s, faults: [pause: {node: [0, 1, 2], at: 1100ms, lasts: 1s}], " + SLOW
                         + " | STARTUP_IN_WINDOW",

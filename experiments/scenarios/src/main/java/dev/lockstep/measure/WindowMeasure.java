@@ -15,6 +15,8 @@ public final class WindowMeasure implements OperationTracker.Listener {
     private final ClientMeasure source;
     private final WindowBounds bounds;
     private final Deadline deadline;
+    private final boolean expectsBalance;
+    private long arrivals;
     private final Tally inWindow = new Tally();
     private final Tally inRun = new Tally();
     private final ClientCrashes crashes = new ClientCrashes();
@@ -44,7 +46,13 @@ public final class WindowMeasure implements OperationTracker.Listener {
         long completions;
     }
 
-    public WindowMeasure(ClientMeasure source, Deadline deadline) {
+    /**
+     * Creates the observer of one run.
+     *
+     * @param expectsBalance whether the window opens by itself under a steady load, so that as much should arrive as completes
+     */
+    public WindowMeasure(ClientMeasure source, Deadline deadline, boolean expectsBalance) {
+        this.expectsBalance = expectsBalance;
         this.source = source;
         this.bounds = source.bounds();
         this.deadline = deadline;
@@ -52,7 +60,9 @@ public final class WindowMeasure implements OperationTracker.Listener {
     }
 
     @Override
-    public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {}
+    public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {
+        arrivals += bounds.contains(timeNanos) ? 1 : 0;
+    }
 
     @Override
     public void ended(long timeNanos, int client, OperationSummary operation) {
@@ -83,6 +93,12 @@ public final class WindowMeasure implements OperationTracker.Listener {
     @Override
     public void crashed(long timeNanos, int client) {
         crashes.add(timeNanos, client);
+    }
+
+    /** Returns the requests of the start-up that were drained in the window, or 0 if they are within the noise of its arrivals. */
+    public long drainedBacklog() {
+        long excess = inWindow.completions - arrivals;
+        return expectsBalance && excess > 2 * Math.sqrt((double) arrivals) ? excess : 0;
     }
 
     /** Returns the number of successes under load so far. */
@@ -127,7 +143,11 @@ public final class WindowMeasure implements OperationTracker.Listener {
                         tally.abandoned,
                         pending),
                 overdue,
-                loadNanos == 0 ? 0 : tally.completions * NANOS_PER_SECOND / loadNanos,
+                loadNanos == 0
+                        ? 0
+                        : (tally.completions - (span == Span.WINDOW ? drainedBacklog() : 0))
+                                * NANOS_PER_SECOND
+                                / loadNanos,
                 latency.summary(),
                 LatencyHistogram.of(served).text(),
                 source.latencyBy(groupOf, span),

@@ -25,6 +25,8 @@ public record RunNote(Kind kind, String subject, double value) {
         STARTUP_IN_WINDOW,
         /** The value is the start-up in seconds. */
         LONG_STARTUP,
+        /** The value is the number of requests. */
+        STARTUP_BACKLOG,
         /** The value is the number of faults. */
         FAULT_OUTSIDE_WINDOW,
         /** The subject names a {@link CrossedLimit}. */

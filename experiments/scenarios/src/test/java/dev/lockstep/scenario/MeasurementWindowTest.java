@@ -70,6 +70,21 @@ class MeasurementWindowTest {
     }
 
     @Test
+    void theBacklogOfTheStartUpIsNoThroughput() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 1
+                options: {electionTimeoutMin: 4s, electionTimeoutMax: 4100ms}
+                costs: {apply: 1ms}
+                workload: {openLoop: {rate: 700, arrivals: CONSTANT, operations: {readShare: 0}}}
+                duration: 16s
+                """), 1);
+
+        assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.STARTUP_BACKLOG);
+        assertThat(Metrics.value(result, Metrics.THROUGHPUT)).hasValueCloseTo(700.0, withinPercentage(1));
+    }
+
+    @Test
     void theWindowDoesNotChangeTheRun() {
         assertThat(run("window={from: 3s, until: 4s}").fingerprint())
                 .isEqualTo(run("window=null").fingerprint());

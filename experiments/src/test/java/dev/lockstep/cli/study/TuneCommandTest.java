@@ -282,6 +282,16 @@ class TuneCommandTest {
     }
 
     @Test
+    void anEvidentGainNamesTheLimitEvenIfItsIntervalIsUnreliable() {
+        Output output =
+                execute("diagnose", "raft-untuned", "--history", "none", "--seeds", "1..3", "--set", "duration=9s");
+
+        assertThat(output.out)
+                .containsPattern("limit: (window|batch size); .* \\(unreliable\\)")
+                .doesNotContain("nothing that was tried");
+    }
+
+    @Test
     void theDiagnosisAsJsonIsOneObject() {
         Output output = run("diagnose", "--seeds", "1..2", "--minimize", "latency.p99", "--json");
         JsonNode json = LockstepMapper.json().readTree(output.out);

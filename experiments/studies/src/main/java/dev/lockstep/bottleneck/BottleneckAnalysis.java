@@ -44,6 +44,9 @@ public final class BottleneckAnalysis implements SweepSink {
      */
     private static final double MIN_RELATIVE_GAIN = 0.01;
 
+    /** A gain whose unreliable interval is above this counts without a test of significance. */
+    private static final double EVIDENT_GAIN = 0.5;
+
     private static final List<Rule> RULES = List.of(
             HardwareRules::cpu,
             HardwareRules::networkCard,
@@ -250,7 +253,11 @@ public final class BottleneckAnalysis implements SweepSink {
                     "a lower bound shows no gain; use a longer run, or maximize availability");
         }
         Estimate.Unreliable doubt = difference.difference().unreliable();
-        if (doubt != null) {
+        Double leastGain = gain.low();
+        if (doubt != null && leastGain != null && leastGain >= EVIDENT_GAIN) {
+            return new Tried(
+                    candidate.finding(), candidate.proposal(), difference.other(), gain, null, Effect.HELPED, "");
+        } else if (doubt != null) {
             return candidate.withoutGain(difference, Effect.NOT_COMPARED, doubt.explanation());
         }
         Effect effect = !difference.isSignificant() || Math.abs(gain.mean()) < MIN_RELATIVE_GAIN

@@ -2,7 +2,7 @@ package dev.lockstep.bottleneck;
 
 /** The measured effect of a proposal. */
 public enum Effect {
-    /** The goal improved significantly. */
+    /** The goal improved significantly, or by more than half if its interval is unreliable. */
     HELPED,
     /** The difference is not significant, or is smaller than 1%. */
     NOTHING,

@@ -74,6 +74,10 @@ final class CaveatCollector {
         if (!window.wholeRun()) {
             startup(window, metrics).ifPresent(caveats::add);
             faultsOutside(window, faults).ifPresent(caveats::add);
+            long backlog = measurements.window().drainedBacklog();
+            if (backlog > 0) {
+                caveats.add(new RunNote(Kind.STARTUP_BACKLOG, "", (double) backlog));
+            }
         }
         retryTimeout().ifPresent(caveats::add);
         return caveats;

@@ -54,7 +54,12 @@ public final class WindowCollector {
         this.run = run;
         this.bounds = source.bounds();
         this.requests = new WindowMeasure(
-                source, Deadline.of(Objects.requireNonNullElse(run.scenario().deadline(), Deadline.DEFAULT)));
+                source,
+                Deadline.of(Objects.requireNonNullElse(run.scenario().deadline(), Deadline.DEFAULT)),
+                run.scenario().workload().isSteady()
+                        && Objects.requireNonNullElse(run.scenario().window(), MeasurementWindow.defaults())
+                                        .from()
+                                == null);
     }
 
     /**
@@ -126,6 +131,10 @@ public final class WindowCollector {
                 ? null
                 : new SpreadCosts(bounds, spreads, run.scenario().workload() instanceof Script);
         costs = new WindowCosts(run, bounds, requests, simulation, cpuNanos, spreadCosts);
+    }
+
+    long drainedBacklog() {
+        return requests.drainedBacklog();
     }
 
     /** Returns the costs of a simulated run. */
