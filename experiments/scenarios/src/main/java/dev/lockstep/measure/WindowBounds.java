@@ -2,12 +2,10 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.measure.Availability.NEVER;
 
-import com.google.common.collect.ImmutableSortedSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.NavigableSet;
-import java.util.Objects;
 
 /**
  * Decides during a run which times are in its measurement window. The window opens once the {@link Startup} has ended and the
@@ -25,7 +23,7 @@ public final class WindowBounds {
     private final long settlingNanos;
     private final long protocolReadyNanos;
     private final long clientsReadyNanos;
-    private final NavigableSet<Long> disturbancesNanos;
+    private final long[] disturbancesNanos;
 
     /** The opening, once it has passed. */
     private long openedNanos = NEVER;
@@ -51,7 +49,8 @@ public final class WindowBounds {
         this.startup = new Startup(groups, settlingNanos);
         this.protocolReadyNanos = protocolReadyNanos;
         this.clientsReadyNanos = clientsReadyNanos;
-        this.disturbancesNanos = ImmutableSortedSet.copyOf(disturbancesNanos);
+        this.disturbancesNanos =
+                disturbancesNanos.stream().mapToLong(Long::longValue).sorted().toArray();
     }
 
     Startup startup() {
@@ -83,9 +82,14 @@ public final class WindowBounds {
 
     /** Returns the time of the first harmful fault, or of the first other disturbance after the start-up. */
     public long firstDisturbanceNanos() {
-        return Math.min(
-                startup.firstFaultNanos(),
-                Objects.requireNonNullElse(disturbancesNanos.ceiling(startup.readyNanos()), NEVER));
+        return Math.min(startup.firstFaultNanos(), disturbanceFrom(startup.readyNanos()));
+    }
+
+    /** Returns the first action or load peak at or after a time, or NEVER. */
+    private long disturbanceFrom(long timeNanos) {
+        int found = Arrays.binarySearch(disturbancesNanos, timeNanos);
+        int next = found < 0 ? -found - 1 : found;
+        return next < disturbancesNanos.length ? disturbancesNanos[next] : NEVER;
     }
 
     /** Returns whether the window contains a time that has passed. */
@@ -135,7 +139,7 @@ public final class WindowBounds {
         if (!load.contains(nowNanos) || contains(nowNanos)) {
             return nextNanos;
         }
-        long disturbanceNanos = Objects.requireNonNullElse(disturbancesNanos.higher(nowNanos), NEVER);
+        long disturbanceNanos = disturbanceFrom(nowNanos + 1);
         return Math.min(Math.min(nextNanos, disturbanceNanos), Math.min(openingNanos(), nowNanos + settlingNanos));
     }
 }
