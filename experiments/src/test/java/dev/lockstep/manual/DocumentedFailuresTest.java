@@ -52,7 +52,7 @@ class DocumentedFailuresTest {
                 .get(0)
                 .text();
 
-        assertThat(GUIDE.lines()).contains(violation.substring(0, violation.indexOf(';')) + "; ...");
+        assertThat(GUIDE.lines()).contains(violation.substring(0, violation.indexOf("%:")) + "%: ...");
     }
 
     private static String yaml(Page page) {
