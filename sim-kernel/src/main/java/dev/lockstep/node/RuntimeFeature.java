@@ -74,12 +74,18 @@ public enum RuntimeFeature {
     ETCD_CONGESTION_CONTROL(5),
     /** The clients of the gossip protocols, and those of Raft that attach to a server, prefer one in their own region. */
     LOCAL_REPLICAS(6),
+    /** Flow control counts bytes as well as requests, and clients that give up early still find a new leader. */
+    SIZED_FLOW_CONTROL(6),
     /** A workload that sets no mix of operations has only those that the protocol supports. */
     ADAPTED_DEFAULT_MIX(6),
+    /** The members of the etcd presets send entries, snapshots and other messages on separate connections. */
+    ETCD_CONNECTIONS(6),
     /** The tuning controller reverts a change that lowers availability. */
     TUNING_KEEPS_AVAILABILITY(6),
     /** The scorecard moves the first leader through the regions. */
     ROTATED_LEADERS(6),
+    /** The fallback ping of SWIM and its response are distinct from the datagrams of a probe. */
+    SWIM_TRANSPORTS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 
