@@ -1,5 +1,6 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.host.DiskFate;
@@ -152,6 +153,11 @@ public final class Faults {
     /** Corrupts messages on all links with the given probability. */
     public LinkFault.Degrade corruption(double probability) {
         return delay(Duration.ZERO).withCorruption(probability);
+    }
+
+    /** Limits the rate at which each node transmits, such as {@code BitRate.parse("1Mbps")}. */
+    public LinkFault.Degrade bandwidth(BitRate rate) {
+        return delay(Duration.ZERO).withBandwidth(rate);
     }
 
     /** Adds a constant delay to all links. */

@@ -115,7 +115,7 @@ final class FilterHandlers {
                     fault.to(),
                     remains,
                     (from, to) -> new LinkFault.DropMessages(
-                            fault.type(), fault.at(), fault.lasts(), from, to, fault.share()));
+                            fault.type(), fault.at(), fault.lasts(), from, to, fault.share(), fault.transport()));
         }
 
         private static FaultText.Details details(LinkFault.DropMessages fault) {

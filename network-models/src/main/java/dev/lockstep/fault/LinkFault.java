@@ -1,9 +1,12 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Share;
+import dev.lockstep.network.LinkTransport;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,11 @@ public sealed interface LinkFault extends Fault
     @Nullable
     Duration lasts();
 
+    /** Returns the only transport that is affected, or null if both are. */
+    default @Nullable LinkTransport transport() {
+        return null;
+    }
+
     @Override
     default @Nullable Duration window() {
         return lasts();
@@ -38,9 +46,15 @@ public sealed interface LinkFault extends Fault
      * @param at the start time
      * @param lasts the duration, or null to last until healed
      * @param groups at least one non-empty group; a single group cuts no link
+     * @param transport the only transport that is affected, or null for both
      */
-    record Partition(Duration at, @Nullable Duration lasts, List<List<NodeTarget>> groups) implements LinkFault {
+    record Partition(
+            Duration at,
+            @Nullable Duration lasts,
+            List<List<NodeTarget>> groups,
+            @Nullable LinkTransport transport) implements LinkFault {
 
+        @Internal
         public Partition {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
@@ -53,9 +67,19 @@ public sealed interface LinkFault extends Fault
             }
         }
 
+        /** Creates a fault that applies to both transports. */
+        public Partition(Duration at, @Nullable Duration lasts, List<List<NodeTarget>> groups) {
+            this(at, lasts, groups, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public Partition onlyOver(LinkTransport only) {
+            return new Partition(at, lasts, groups, only);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public Partition lasting(Duration time) {
-            return new Partition(at, time, groups);
+            return new Partition(at, time, groups, transport);
         }
 
         /** Returns a copy with an additional group. */
@@ -64,7 +88,8 @@ public sealed interface LinkFault extends Fault
                     at,
                     lasts,
                     Stream.concat(groups.stream(), Stream.of(Faults.targets(ids)))
-                            .toList());
+                            .toList(),
+                    transport);
         }
 
         @Override
@@ -75,21 +100,36 @@ public sealed interface LinkFault extends Fault
         @Override
         public Partition aimed(UnaryOperator<NodeTarget> aim) {
             return new Partition(
-                    at, lasts, groups.stream().map(group -> each(group, aim)).toList());
+                    at, lasts, groups.stream().map(group -> each(group, aim)).toList(), transport);
         }
     }
 
     /** Partitions a node from all other replicas, in both directions. Clients can still reach it. */
-    record Isolate(NodeTarget node, Duration at, @Nullable Duration lasts) implements LinkFault {
+    record Isolate(
+            NodeTarget node,
+            Duration at,
+            @Nullable Duration lasts,
+            @Nullable LinkTransport transport) implements LinkFault {
 
+        @Internal
         public Isolate {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
         }
 
+        /** Creates a fault that applies to both transports. */
+        public Isolate(NodeTarget node, Duration at, @Nullable Duration lasts) {
+            this(node, at, lasts, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public Isolate onlyOver(LinkTransport only) {
+            return new Isolate(node, at, lasts, only);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public Isolate lasting(Duration time) {
-            return new Isolate(node, at, time);
+            return new Isolate(node, at, time, transport);
         }
 
         @Override
@@ -99,7 +139,7 @@ public sealed interface LinkFault extends Fault
 
         @Override
         public Isolate aimed(UnaryOperator<NodeTarget> aim) {
-            return new Isolate(aim.apply(node), at, lasts);
+            return new Isolate(aim.apply(node), at, lasts, transport);
         }
     }
 
@@ -110,15 +150,18 @@ public sealed interface LinkFault extends Fault
      * @param lasts the duration, or null to last until healed
      * @param from the senders whose messages are dropped; if empty, all replicas that are not in {@code to}
      * @param to the receivers they cannot reach; if empty, all replicas that are not in {@code from}
+     * @param transport the only transport that is affected, or null for both
      */
     record OneWay(
             Duration at,
             @Nullable Duration lasts,
             @Default("[]") List<NodeTarget> from,
-            @Default("[]") List<NodeTarget> to)
+            @Default("[]") List<NodeTarget> to,
+            @Nullable LinkTransport transport)
             implements LinkFault {
 
         /** Validates the durations, and that at least one side lists a node. */
+        @Internal
         public OneWay {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
@@ -129,9 +172,19 @@ public sealed interface LinkFault extends Fault
             }
         }
 
+        /** Creates a fault that applies to both transports. */
+        public OneWay(Duration at, @Nullable Duration lasts, List<NodeTarget> from, List<NodeTarget> to) {
+            this(at, lasts, from, to, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public OneWay onlyOver(LinkTransport only) {
+            return new OneWay(at, lasts, from, to, only);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public OneWay lasting(Duration time) {
-            return new OneWay(at, time, from, to);
+            return new OneWay(at, time, from, to, transport);
         }
 
         @Override
@@ -141,7 +194,7 @@ public sealed interface LinkFault extends Fault
 
         @Override
         public OneWay aimed(UnaryOperator<NodeTarget> aim) {
-            return new OneWay(at, lasts, each(from, aim), each(to, aim));
+            return new OneWay(at, lasts, each(from, aim), each(to, aim), transport);
         }
     }
 
@@ -158,6 +211,9 @@ public sealed interface LinkFault extends Fault
      * @param duplicate the probability that a message is delivered twice
      * @param reorder the probability that a message is delayed so that later ones can overtake it
      * @param corrupt the probability that a message is corrupted
+     * @param bandwidth the rate at which each sender transmits to all the receivers together, or null for no limit. The
+     *     senders on one machine share it
+     * @param transport the only transport that is affected, or null for both
      */
     record Degrade(
             Duration at,
@@ -168,9 +224,12 @@ public sealed interface LinkFault extends Fault
             @Share @Default("0.0") double loss,
             @Share @Default("0.0") double duplicate,
             @Share @Default("0.0") double reorder,
-            @Share @Default("0.0") double corrupt)
+            @Share @Default("0.0") double corrupt,
+            @Nullable BitRate bandwidth,
+            @Nullable LinkTransport transport)
             implements LinkFault {
 
+        @Internal
         public Degrade {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
@@ -182,49 +241,108 @@ public sealed interface LinkFault extends Fault
             Quantities.requireProbability("corrupt", corrupt);
         }
 
+        /** Creates a fault that applies to both transports, without a bandwidth limit. */
+        public Degrade(
+                Duration at,
+                @Nullable Duration lasts,
+                List<NodeTarget> from,
+                List<NodeTarget> to,
+                DurationDistribution delay,
+                double loss,
+                double duplicate,
+                double reorder,
+                double corrupt) {
+            this(at, lasts, from, to, delay, loss, duplicate, reorder, corrupt, null, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public Degrade onlyOver(LinkTransport only) {
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, reorder, corrupt, bandwidth, only);
+        }
+
+        /** Returns a copy that limits the rate at which each sender transmits to the receivers. */
+        public Degrade withBandwidth(BitRate rate) {
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, reorder, corrupt, rate, transport);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public Degrade lasting(Duration time) {
-            return new Degrade(at, time, from, to, delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(at, time, from, to, delay, loss, duplicate, reorder, corrupt, bandwidth, transport);
         }
 
         /** Returns a copy that affects only messages from the given nodes. */
         public Degrade onlyFrom(int... ids) {
-            return new Degrade(at, lasts, Faults.targets(ids), to, delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at, lasts, Faults.targets(ids), to, delay, loss, duplicate, reorder, corrupt, bandwidth, transport);
         }
 
         /** Returns a copy that affects only messages from the given roles or ids. */
         public Degrade onlyFrom(String... roles) {
-            return new Degrade(at, lasts, Faults.targets(roles), to, delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at,
+                    lasts,
+                    Faults.targets(roles),
+                    to,
+                    delay,
+                    loss,
+                    duplicate,
+                    reorder,
+                    corrupt,
+                    bandwidth,
+                    transport);
         }
 
         /** Returns a copy that affects only messages to the given nodes. */
         public Degrade onlyTo(int... ids) {
-            return new Degrade(at, lasts, from, Faults.targets(ids), delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at,
+                    lasts,
+                    from,
+                    Faults.targets(ids),
+                    delay,
+                    loss,
+                    duplicate,
+                    reorder,
+                    corrupt,
+                    bandwidth,
+                    transport);
         }
 
         /** Returns a copy that affects only messages to the given roles or ids. */
         public Degrade onlyTo(String... roles) {
-            return new Degrade(at, lasts, from, Faults.targets(roles), delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at,
+                    lasts,
+                    from,
+                    Faults.targets(roles),
+                    delay,
+                    loss,
+                    duplicate,
+                    reorder,
+                    corrupt,
+                    bandwidth,
+                    transport);
         }
 
         /** Returns a copy that drops messages with the given probability. */
         public Degrade withLoss(double probability) {
-            return new Degrade(at, lasts, from, to, delay, probability, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at, lasts, from, to, delay, probability, duplicate, reorder, corrupt, bandwidth, transport);
         }
 
         /** Returns a copy that duplicates messages with the given probability. */
         public Degrade withDuplication(double probability) {
-            return new Degrade(at, lasts, from, to, delay, loss, probability, reorder, corrupt);
+            return new Degrade(at, lasts, from, to, delay, loss, probability, reorder, corrupt, bandwidth, transport);
         }
 
         /** Returns a copy that reorders messages with the given probability. */
         public Degrade withReordering(double probability) {
-            return new Degrade(at, lasts, from, to, delay, loss, duplicate, probability, corrupt);
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, probability, corrupt, bandwidth, transport);
         }
 
         /** Returns a copy that corrupts messages with the given probability. */
         public Degrade withCorruption(double probability) {
-            return new Degrade(at, lasts, from, to, delay, loss, duplicate, reorder, probability);
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, reorder, probability, bandwidth, transport);
         }
 
         @Override
@@ -234,7 +352,18 @@ public sealed interface LinkFault extends Fault
 
         @Override
         public Degrade aimed(UnaryOperator<NodeTarget> aim) {
-            return new Degrade(at, lasts, each(from, aim), each(to, aim), delay, loss, duplicate, reorder, corrupt);
+            return new Degrade(
+                    at,
+                    lasts,
+                    each(from, aim),
+                    each(to, aim),
+                    delay,
+                    loss,
+                    duplicate,
+                    reorder,
+                    corrupt,
+                    bandwidth,
+                    transport);
         }
     }
 
@@ -247,6 +376,7 @@ public sealed interface LinkFault extends Fault
      * @param from the senders; if empty, all nodes
      * @param to the receivers; if empty, all nodes
      * @param share the probability that a matching message is dropped
+     * @param transport the only transport that is affected, or null for both
      */
     record DropMessages(
             String type,
@@ -254,9 +384,11 @@ public sealed interface LinkFault extends Fault
             @Nullable Duration lasts,
             @Default("[]") List<NodeTarget> from,
             @Default("[]") List<NodeTarget> to,
-            @Share @Default("1.0") double share)
+            @Share @Default("1.0") double share,
+            @Nullable LinkTransport transport)
             implements LinkFault {
 
+        @Internal
         public DropMessages {
             FaultText.requireType(type);
             Quantities.requireNotNegative("at", at);
@@ -266,34 +398,50 @@ public sealed interface LinkFault extends Fault
             Quantities.requireProbability("share", share);
         }
 
+        /** Creates a fault that applies to both transports. */
+        public DropMessages(
+                String type,
+                Duration at,
+                @Nullable Duration lasts,
+                List<NodeTarget> from,
+                List<NodeTarget> to,
+                double share) {
+            this(type, at, lasts, from, to, share, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public DropMessages onlyOver(LinkTransport only) {
+            return new DropMessages(type, at, lasts, from, to, share, only);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public DropMessages lasting(Duration time) {
-            return new DropMessages(type, at, time, from, to, share);
+            return new DropMessages(type, at, time, from, to, share, transport);
         }
 
         /** Returns a copy that affects only messages from the given nodes. */
         public DropMessages onlyFrom(int... ids) {
-            return new DropMessages(type, at, lasts, Faults.targets(ids), to, share);
+            return new DropMessages(type, at, lasts, Faults.targets(ids), to, share, transport);
         }
 
         /** Returns a copy that affects only messages from the given roles or ids. */
         public DropMessages onlyFrom(String... roles) {
-            return new DropMessages(type, at, lasts, Faults.targets(roles), to, share);
+            return new DropMessages(type, at, lasts, Faults.targets(roles), to, share, transport);
         }
 
         /** Returns a copy that affects only messages to the given nodes. */
         public DropMessages onlyTo(int... ids) {
-            return new DropMessages(type, at, lasts, from, Faults.targets(ids), share);
+            return new DropMessages(type, at, lasts, from, Faults.targets(ids), share, transport);
         }
 
         /** Returns a copy that affects only messages to the given roles or ids. */
         public DropMessages onlyTo(String... roles) {
-            return new DropMessages(type, at, lasts, from, Faults.targets(roles), share);
+            return new DropMessages(type, at, lasts, from, Faults.targets(roles), share, transport);
         }
 
         /** Returns a copy that drops each matching message with the given probability. */
         public DropMessages withShare(double probability) {
-            return new DropMessages(type, at, lasts, from, to, probability);
+            return new DropMessages(type, at, lasts, from, to, probability, transport);
         }
 
         @Override
@@ -303,7 +451,7 @@ public sealed interface LinkFault extends Fault
 
         @Override
         public DropMessages aimed(UnaryOperator<NodeTarget> aim) {
-            return new DropMessages(type, at, lasts, each(from, aim), each(to, aim), share);
+            return new DropMessages(type, at, lasts, each(from, aim), each(to, aim), share, transport);
         }
     }
 
@@ -317,6 +465,7 @@ public sealed interface LinkFault extends Fault
      * @param to the receivers; if empty, all nodes
      * @param delay the delay added to each affected message
      * @param share the probability that a matching message is delayed
+     * @param transport the only transport that is affected, or null for both
      */
     record DelayMessages(
             String type,
@@ -325,9 +474,11 @@ public sealed interface LinkFault extends Fault
             @Default("[]") List<NodeTarget> from,
             @Default("[]") List<NodeTarget> to,
             DurationDistribution delay,
-            @Share @Default("1.0") double share)
+            @Share @Default("1.0") double share,
+            @Nullable LinkTransport transport)
             implements LinkFault {
 
+        @Internal
         public DelayMessages {
             FaultText.requireType(type);
             Quantities.requireNotNegative("at", at);
@@ -337,34 +488,51 @@ public sealed interface LinkFault extends Fault
             Quantities.requireProbability("share", share);
         }
 
+        /** Creates a fault that applies to both transports. */
+        public DelayMessages(
+                String type,
+                Duration at,
+                @Nullable Duration lasts,
+                List<NodeTarget> from,
+                List<NodeTarget> to,
+                DurationDistribution delay,
+                double share) {
+            this(type, at, lasts, from, to, delay, share, null);
+        }
+
+        /** Returns a copy that affects only datagrams or only streams. */
+        public DelayMessages onlyOver(LinkTransport only) {
+            return new DelayMessages(type, at, lasts, from, to, delay, share, only);
+        }
+
         /** Returns a copy that ends after {@code time}. */
         public DelayMessages lasting(Duration time) {
-            return new DelayMessages(type, at, time, from, to, delay, share);
+            return new DelayMessages(type, at, time, from, to, delay, share, transport);
         }
 
         /** Returns a copy that affects only messages from the given nodes. */
         public DelayMessages onlyFrom(int... ids) {
-            return new DelayMessages(type, at, lasts, Faults.targets(ids), to, delay, share);
+            return new DelayMessages(type, at, lasts, Faults.targets(ids), to, delay, share, transport);
         }
 
         /** Returns a copy that affects only messages from the given roles or ids. */
         public DelayMessages onlyFrom(String... roles) {
-            return new DelayMessages(type, at, lasts, Faults.targets(roles), to, delay, share);
+            return new DelayMessages(type, at, lasts, Faults.targets(roles), to, delay, share, transport);
         }
 
         /** Returns a copy that affects only messages to the given nodes. */
         public DelayMessages onlyTo(int... ids) {
-            return new DelayMessages(type, at, lasts, from, Faults.targets(ids), delay, share);
+            return new DelayMessages(type, at, lasts, from, Faults.targets(ids), delay, share, transport);
         }
 
         /** Returns a copy that affects only messages to the given roles or ids. */
         public DelayMessages onlyTo(String... roles) {
-            return new DelayMessages(type, at, lasts, from, Faults.targets(roles), delay, share);
+            return new DelayMessages(type, at, lasts, from, Faults.targets(roles), delay, share, transport);
         }
 
         /** Returns a copy that delays each matching message with the given probability. */
         public DelayMessages withShare(double probability) {
-            return new DelayMessages(type, at, lasts, from, to, delay, probability);
+            return new DelayMessages(type, at, lasts, from, to, delay, probability, transport);
         }
 
         @Override
@@ -374,7 +542,7 @@ public sealed interface LinkFault extends Fault
 
         @Override
         public DelayMessages aimed(UnaryOperator<NodeTarget> aim) {
-            return new DelayMessages(type, at, lasts, each(from, aim), each(to, aim), delay, share);
+            return new DelayMessages(type, at, lasts, each(from, aim), each(to, aim), delay, share, transport);
         }
     }
 

@@ -125,7 +125,7 @@ final class LinkHandlers {
         }
 
         private static Fault withGroups(LinkFault.Partition fault, List<List<NodeTarget>> groups) {
-            return new LinkFault.Partition(fault.at(), fault.lasts(), groups);
+            return new LinkFault.Partition(fault.at(), fault.lasts(), groups, fault.transport());
         }
 
         private static List<List<NodeTarget>> groups(LinkFault.Partition fault, Predicate<NodeTarget> remains) {
@@ -234,7 +234,7 @@ final class LinkHandlers {
                     fault.from(),
                     fault.to(),
                     remains,
-                    (from, to) -> new LinkFault.OneWay(fault.at(), fault.lasts(), from, to));
+                    (from, to) -> new LinkFault.OneWay(fault.at(), fault.lasts(), from, to, fault.transport()));
         }
 
         private static String side(List<NodeTarget> targets, Cluster cluster) {
@@ -325,7 +325,9 @@ final class LinkHandlers {
     }
 
     static Stream<Fault> isolations(LinkFault fault) {
-        return fault.targets().stream().distinct().map(node -> new LinkFault.Isolate(node, fault.at(), fault.lasts()));
+        return fault.targets().stream()
+                .distinct()
+                .map(node -> new LinkFault.Isolate(node, fault.at(), fault.lasts(), fault.transport()));
     }
 
     static String ends(List<NodeTarget> from, List<NodeTarget> to) {

@@ -132,6 +132,6 @@ public final class MachineTargets {
                     .toList();
         }
         LinkFault.Partition sides = Partitions.isolating(inside, cluster.replicas(), isolate.at());
-        return List.of(new LinkFault.Partition(isolate.at(), isolate.lasts(), sides.groups()));
+        return List.of(new LinkFault.Partition(isolate.at(), isolate.lasts(), sides.groups(), isolate.transport()));
     }
 }

@@ -24,7 +24,8 @@ public final class TargetLists {
                     .toList();
             return sides.size() < 2
                     ? Optional.empty()
-                    : Optional.of(new LinkFault.Partition(partition.at(), partition.lasts(), sides));
+                    : Optional.of(
+                            new LinkFault.Partition(partition.at(), partition.lasts(), sides, partition.transport()));
         } else if (fault instanceof Fault.Overload overload) {
             return with(fault, "nodes", overload.nodes(), change);
         } else if (fault instanceof LinkFault.RoundPartitions rounds) {

@@ -174,7 +174,7 @@ final class ScalarDeserializers {
         }
     }
 
-    /** Deserializes an enum constant by name, ignoring case, dashes, spaces and underscores. */
+    /** Deserializes an enum constant by name or alias, ignoring case, dashes, spaces and underscores. */
     static final class Enums extends Scalar<Enum<?>> {
 
         private static final long serialVersionUID = 1L;
@@ -188,6 +188,12 @@ final class ScalarDeserializers {
             String text = parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : "";
             for (Object constant : handledType().getEnumConstants()) {
                 if (Suggestions.isSameName(((Enum<?>) constant).name(), text)) {
+                    return (Enum<?>) constant;
+                }
+            }
+            for (Object constant : handledType().getEnumConstants()) {
+                if (EnumAliases.of((Enum<?>) constant).stream()
+                        .anyMatch(alias -> Suggestions.isSameName(alias, text))) {
                     return (Enum<?>) constant;
                 }
             }

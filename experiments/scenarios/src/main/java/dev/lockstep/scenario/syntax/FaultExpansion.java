@@ -293,17 +293,16 @@ public final class FaultExpansion {
         }
         boolean isRegion = scoped.namesRegion(field, value);
         if (isolates && (isRegion || nodes.size() > 1)) {
-            return FaultPlan.of(isolateTogether(bind(kind, fields.put(NODE, 0)), nodes, isRegion));
+            return FaultPlan.of(isolateTogether((LinkFault) bind(kind, fields.put(NODE, 0)), nodes, isRegion));
         }
         return new FaultPlan(nodes.stream()
                 .map(node -> bind(kind, fields.set(NODE, toTree(node))))
                 .toList());
     }
 
-    private Fault isolateTogether(Fault isolate, List<NodeTarget> nodes, boolean isRegion) {
+    private Fault isolateTogether(LinkFault isolate, List<NodeTarget> nodes, boolean isRegion) {
         LinkFault.Partition partition = Partitions.isolating(nodes, scenario.cluster(), isRegion, isolate.at());
-        Duration lasts = isolate.window();
-        return lasts == null ? partition : partition.lasting(lasts);
+        return new LinkFault.Partition(isolate.at(), isolate.lasts(), partition.groups(), isolate.transport());
     }
 
     private FaultPlan rollingRestart(FaultSyntax.RollingRestart restart, List<NodeTarget> nodes) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Abbreviated;
 import dev.lockstep.data.Default;
+import dev.lockstep.data.EnumAliases;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;
 import dev.lockstep.data.UnsetFields;
@@ -195,6 +196,7 @@ final class TypeSchemas {
         ArrayNode names = schema.putArray("enum");
         for (Object constant : type.getEnumConstants()) {
             names.add(((Enum<?>) constant).name());
+            EnumAliases.of((Enum<?>) constant).forEach(names::add);
         }
         return schema;
     }
