@@ -20,6 +20,9 @@ final class RegionNames {
     private static final Pattern WITH_BRACKETS = Pattern.compile("([^()]*)\\(([^()]*)\\)");
     private static final Pattern CODE = Pattern.compile("[a-z]+(-[a-z]+)+-?\\d+");
     private static final Pattern GOOGLE_CODE = Pattern.compile("[a-z]+-[a-z]+\\d+");
+    /** A code next to a name, as in {@code Iowa us-central1}. The code of a zone, such as {@code us-east-1a}, is not one. */
+    private static final Pattern CODE_IN_HEADING = Pattern.compile("(?<![\\w-])" + CODE.pattern() + "(?![\\w-])");
+
     /** Azure names that differ from AWS names only by the parentheses. */
     private static final List<String> AZURE = List.of("canadacentral", "mexicocentral");
     /** The display names of the AWS regions, as listed in the AWS documentation. */
@@ -69,6 +72,9 @@ final class RegionNames {
     /** Canonical names by key with the dashes removed. An empty name marks an ambiguous key. */
     private final SortedMap<String, String> byLetters = new TreeMap<>();
 
+    /** Canonical names by the key of their code or name alone. An empty name marks an ambiguous key. */
+    private final SortedMap<String, String> byPart = new TreeMap<>();
+
     /** Adds a region if it is absent, and returns its canonical name. */
     String add(String spelling) {
         String seen = bySpelling.get(spelling);
@@ -81,6 +87,10 @@ final class RegionNames {
         if (known != null) {
             return known;
         }
+        parts(plain(spelling)).stream()
+                .map(RegionNames::key)
+                .distinct()
+                .forEach(part -> byPart.merge(part, spelling, (one, other) -> ""));
         byLetters.merge(key.replace("-", ""), spelling, (one, other) -> "");
         return spelling;
     }
@@ -102,8 +112,8 @@ final class RegionNames {
         if (known != null) {
             return known;
         }
-        String similar = byLetters.get(key.replace("-", ""));
-        return similar == null || similar.isEmpty() || areOfDifferentClouds(key, key(similar)) ? null : similar;
+        String similar = byLetters.getOrDefault(key.replace("-", ""), byPart.getOrDefault(key, ""));
+        return similar.isEmpty() || areOfDifferentClouds(key, key(similar)) ? null : similar;
     }
 
     private static boolean areOfDifferentClouds(String key, String other) {
@@ -132,7 +142,27 @@ final class RegionNames {
                 }
             }
         }
-        return dashed(plain);
+        List<String> parts = parts(plain);
+        // any other text next to a code may distinguish two sites in that region
+        return !parts.isEmpty() && parts.get(0).equals(AWS_CODES.get(letters(parts.get(1))))
+                ? parts.get(0)
+                : dashed(plain);
+    }
+
+    /** Returns the code and the name of a heading that has both, and otherwise nothing. */
+    private static List<String> parts(String plain) {
+        Matcher code = CODE_IN_HEADING.matcher(plain);
+        if (code.find()) {
+            String name = (plain.substring(0, code.start()) + plain.substring(code.end()))
+                    .replaceAll("\\(\\s*\\)|<br ?/?>|[\\[\\]:,/|\\p{Pd}]", " ")
+                    .strip();
+            return name.isEmpty() ? List.of() : List.of(code.group(), name);
+        }
+        // Azure's codes are its names without spaces
+        Matcher brackets = WITH_BRACKETS.matcher(plain);
+        return brackets.matches() && letters(brackets.group(1)).equals(letters(brackets.group(2)))
+                ? List.of(brackets.group(2), brackets.group(1))
+                : List.of();
     }
 
     private static SortedMap<String, String> awsCodes() {

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,16 @@ final class RegionTable {
             List.of("to", "destination", "dest", "dst", "to_region", "destination_region");
     private static final List<String> MEDIAN = List.of("rtt_p50", "p50", "rtt_median", "median", "rtt");
     private static final List<String> P90 = List.of("rtt_p90", "p90");
+    // The columns of ping tables, in order of preference and without underscores. The names above take precedence.
+    private static final List<String> PING_FROM =
+            List.of("sourceregion", "srcregion", "fromregion", "source", "src", "from", "origin", "region");
+    private static final List<String> PING_TO =
+            List.of("targetregion", "destinationregion", "dstregion", "toregion", "target");
+    private static final List<String> MEAN = Stream.of("avg", "average", "mean")
+            .flatMap(mean -> Stream.of("", "rtt", "latency", "ping", "time")
+                    .flatMap(what -> Stream.of(mean + what, what + mean)))
+            .toList();
+
     /** Common placeholders for a missing measurement. */
     private static final List<String> MISSING_MARKERS =
             List.of("", "-", "--", "\u2013", "\u2014", "?", "x", "n/a", "#n/a", "na", "nan", "null", "none");
@@ -71,7 +82,21 @@ final class RegionTable {
     }
 
     private static boolean isList(List<Column> columns) {
-        return has(columns, FROM) && has(columns, TO) && has(columns, MEDIAN);
+        return first(columns, PING_FROM).isPresent()
+                && (has(columns, TO) || first(columns, PING_TO).isPresent())
+                && (has(columns, MEDIAN) || first(columns, MEAN).isPresent());
+    }
+
+    private static Optional<Column> first(List<Column> columns, List<String> names) {
+        return names.stream()
+                .flatMap(name -> columns.stream()
+                        .filter(column -> column.base().replace("_", "").equals(name)))
+                .findFirst();
+    }
+
+    private static Column column(Table list, List<String> names, List<String> otherwise) {
+        Column named = list.column(names);
+        return named != null ? named : first(list.columns(), otherwise).orElseThrow();
     }
 
     private static boolean has(List<Column> columns, List<String> names) {
@@ -79,9 +104,13 @@ final class RegionTable {
     }
 
     private void readList(Table list) {
-        Column from = Objects.requireNonNull(list.column(FROM));
-        Column to = Objects.requireNonNull(list.column(TO));
-        Column median = Objects.requireNonNull(list.column(MEDIAN));
+        // a ping table may name both the host and the region of each end
+        Column from = column(list, has(list.columns(), TO) ? FROM : List.of(), PING_FROM);
+        Column to = column(list, TO, PING_TO);
+        Column median = column(list, MEDIAN, MEAN);
+        if (!has(list.columns(), MEDIAN)) {
+            notes.add("the measurements have no median: using the column " + median.name() + " instead");
+        }
         Column p90 = list.column(P90);
         List<Column> read =
                 Stream.of(from, to, median, p90).filter(Objects::nonNull).toList();

@@ -86,6 +86,8 @@ public enum RuntimeFeature {
     ROTATED_LEADERS(6),
     /** The fallback ping of SWIM and its response are distinct from the datagrams of a probe. */
     SWIM_TRANSPORTS(6),
+    /** A row of a trace stands for as many operations as its {@code op_count} says. */
+    TRACE_REPEATS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

@@ -34,6 +34,7 @@ import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Routing;
+import dev.lockstep.workload.TraceRepeats;
 import dev.lockstep.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -390,7 +391,7 @@ public record Scenario(
                     + " has the behaviour and defaults of an earlier release; the latest is " + RuntimeRevision.LATEST);
         }
         DefaultWorkload.note(this).ifPresent(notes::add);
-        notes.addAll(workload.notes(duration));
+        notes.addAll(TraceRepeats.asIn(effectiveRevision(), workload).notes(duration));
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), options, workload).ifPresent(notes::add);
             KeyOwnership.idleGroupsNote(workload, groups).ifPresent(notes::add);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     self-contained and a run does not depend on it. The header must have a time column: {@code at_s} for seconds from
  *     the start of the workload, another unit such as {@code at_ms}, or dates or Unix times, which are relative to the
  *     earliest row. Optional columns are {@code client} (zero-based), {@code kind} (get, put, append, delete or cas),
- *     {@code key} and {@code bytes} (the value size). Missing fields are sampled from {@code operations}, except that
+ *     {@code key}, {@code bytes} (the value size) and {@code op_count} (a repeat count).
+ *     Missing fields are sampled from {@code operations}, except that
  *     clients are assigned round-robin and a write with only a key is a put. See {@link dev.lockstep.data.Table} for
  *     the accepted formats
  * @param start see {@link Workload#start()}
@@ -94,6 +95,10 @@ public record Trace(
     @Override
     public void requireClients(int clients) {
         TraceLines lines = lines();
+        TraceRepeats repeats = lines.repeats();
+        if (repeats != null) {
+            repeats.requireValid();
+        }
         if (lines.highestClient() >= clients && clients > 0) {
             throw new IllegalArgumentException("trace.csv, line " + lines.highestClientLine() + ": client="
                     + lines.highestClient() + " must be below clients=" + clients + ": the first client is 0");

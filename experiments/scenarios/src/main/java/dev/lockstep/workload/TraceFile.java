@@ -40,6 +40,7 @@ final class TraceFile {
     private final @Nullable Column key;
     private final @Nullable Column bytes;
     private final TableNumbers numbers;
+    private final @Nullable TraceRepeats repeats;
 
     private TraceFile(Table table, Column at) {
         this.table = table;
@@ -48,6 +49,7 @@ final class TraceFile {
         this.kind = table.column(KIND);
         this.key = table.column(KEY);
         this.bytes = table.column(BYTES);
+        this.repeats = TraceRepeats.of(table);
         this.numbers = TableNumbers.of(
                 table, Stream.of(at, client, bytes).filter(Objects::nonNull).toList());
     }
@@ -69,8 +71,12 @@ final class TraceFile {
     private static TraceLines read(NamedText text) {
         String rule = "must name the columns at_s and any of client, kind, key, bytes, each once";
         Table table = Table.open(
-                text, (columns, below) -> columns.stream().anyMatch(column -> AT.contains(column.base())), rule);
-        Column at = table.column(AT);
+                text,
+                (columns, below) -> columns.stream()
+                        .anyMatch(column ->
+                                AT.contains(column.base()) || column.base().equals(TraceTimes.OP_TIME)),
+                rule);
+        Column at = table.column(table.column(AT) == null ? List.of(TraceTimes.OP_TIME) : AT);
         if (at == null) {
             throw table.invalidHeader(rule);
         }
@@ -111,16 +117,21 @@ final class TraceFile {
             rows.set(i, rows.get(i).at(nanos[i]));
             isSorted &= i == 0 || nanos[i - 1] <= nanos[i];
         }
+        if (repeats != null) {
+            rows = repeats.applyTo(rows);
+        }
         if (!isSorted) {
             // The sort is stable, so rows with equal times keep their order.
             rows.sort(Comparator.comparingLong(TraceRow::atNanos));
         }
-        return new TraceLines(List.copyOf(rows), hasCompareAndSet, highest, highestLine, notes(times, isSorted));
+        return new TraceLines(
+                List.copyOf(rows), hasCompareAndSet, highest, highestLine, notes(times, isSorted), repeats);
     }
 
     private List<String> notes(TraceTimes times, boolean isSorted) {
-        List<Column> read =
-                Stream.of(at, client, kind, key, bytes).filter(Objects::nonNull).toList();
+        List<Column> read = Stream.of(at, client, kind, key, bytes, repeats == null ? null : repeats.column())
+                .filter(Objects::nonNull)
+                .toList();
         String unread = table.namesExcept(read);
         List<String> notes = new ArrayList<>(times.notes());
         table.notes().forEach(note -> notes.add("in the trace, " + note));

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed trace.
@@ -12,9 +13,15 @@ import java.util.List;
  * @param highestClient the highest client index, or {@link TraceRow#NEXT} if no row specifies one
  * @param highestClientLine the line on which that index occurs
  * @param notes warnings about input that was ignored or reinterpreted
+ * @param repeats the column of repeat counts, which the rows already reflect, or null
  */
 record TraceLines(
-        List<TraceRow> rows, boolean hasCompareAndSet, int highestClient, int highestClientLine, List<String> notes) {
+        List<TraceRow> rows,
+        boolean hasCompareAndSet,
+        int highestClient,
+        int highestClientLine,
+        List<String> notes,
+        @Nullable TraceRepeats repeats) {
 
     /**
      * Returns a copy in which the operations of each timestamp are evenly spaced over an interval, which ends no later
@@ -34,7 +41,7 @@ record TraceLines(
             }
             from = to;
         }
-        return new TraceLines(spread, hasCompareAndSet, highestClient, highestClientLine, notes);
+        return new TraceLines(spread, hasCompareAndSet, highestClient, highestClientLine, notes, repeats);
     }
 
     /** Returns the number of operations with the same timestamp as their predecessor. */

@@ -37,8 +37,8 @@ record TraceRow(
 
     /** The operation types of a trace, with their accepted names. */
     enum Kind {
-        GET("get", "read"),
-        PUT("put", "write", "set", "update", "insert"),
+        GET("get", "read", "get_lease"),
+        PUT("put", "write", "set", "update", "insert", "set_lease"),
         APPEND("append"),
         DELETE("delete", "del", "remove"),
         CAS("cas", "compareandset", "compare_and_set", "compareandswap", "compare_and_swap");

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TraceTimes {
 
+    /** The time column of CacheLib's traces, whose clock has an arbitrary origin. */
+    static final String OP_TIME = "op_time";
+
     private static final long SECOND = 1_000_000_000;
     /** The threshold for Unix times: the year 2001 as a timestamp, but an implausible 31 years as an offset. */
     private static final BigDecimal EPOCH_NANOS = new BigDecimal("1e18");
@@ -118,6 +121,8 @@ final class TraceTimes {
             if (rounded != null) {
                 throw invalid(rounded, "must have all of its digits: format the column as integers and save it again");
             }
+        } else if (column.base().equals(OP_TIME)) {
+            zero = from;
         }
         if (isAbsolute(to.subtract(zero), unit)) {
             throw invalid(

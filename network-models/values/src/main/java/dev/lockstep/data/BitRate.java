@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A data rate, written as {@code 1Gbps} or {@code 100Mbps}. The units are bps, kbps, Mbps and Gbps, in powers of 1,000.
@@ -15,6 +17,7 @@ import java.util.Map;
 public record BitRate(long bitsPerSecond) {
 
     private static final long BITS_PER_BYTE = 8;
+    private static final Pattern TC_BYTES = Pattern.compile("([\\d.]+)\\s*([mg])bps");
 
     /** The accepted syntax, for error messages. */
     static final String ALLOWED = "must be a rate with a unit bps, kbps, Mbps or Gbps, such as 1Gbps";
@@ -40,7 +43,19 @@ public record BitRate(long bitsPerSecond) {
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static BitRate parse(String text) {
-        return new BitRate(TEXT.parse(text));
+        try {
+            return new BitRate(TEXT.parse(text));
+        } catch (IllegalArgumentException e) {
+            Matcher tc = TC_BYTES.matcher(text.strip());
+            if (!tc.matches()) {
+                throw e;
+            }
+            throw new IllegalArgumentException(
+                    e.getMessage() + " (in tc, " + tc.group(2) + "bps means "
+                            + (tc.group(2).equals("m") ? "mega" : "giga") + "bytes per second: for that, write "
+                            + tc.group(1) + tc.group(2).toUpperCase(Locale.ROOT) + "B/s)",
+                    e);
+        }
     }
 
     /** Returns the unit aliases: {@code Mbit/s} and {@code Mb/s} for bits, {@code MB/s} and {@code MiB/s} for bytes. */

@@ -203,6 +203,11 @@ public final class Table implements Iterable<Table.Row> {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Returns the one-based line of the header. */
+    public int headerLine() {
+        return header.line();
+    }
+
     /** Returns the columns in order. */
     public List<Column> columns() {
         return List.copyOf(columns);

@@ -40,6 +40,7 @@ import dev.lockstep.scenario.results.RunMeasurements;
 import dev.lockstep.scenario.results.UnappliedOverrides;
 import dev.lockstep.workload.Administrator;
 import dev.lockstep.workload.ManualOperations;
+import dev.lockstep.workload.TraceRepeats;
 import dev.lockstep.workload.WorkloadDriver;
 import java.time.Duration;
 import java.util.BitSet;
@@ -133,7 +134,12 @@ final class RunComponents implements CheckedRun {
         this.plan = RunPlan.of(scenario, seed);
         this.interceptors = isStepped ? new NodeInterceptors(cluster) : new NodeInterceptors(plan.faults(), cluster);
         this.workload = new WorkloadDriver(
-                scenario.workload(), cluster, scenario.groups(), scenario.routesByKey(), seed, runTime());
+                TraceRepeats.asIn(scenario.effectiveRevision(), scenario.workload()),
+                cluster,
+                scenario.groups(),
+                scenario.routesByKey(),
+                seed,
+                runTime());
         if (scenario.shuffleTies() && RuntimeFeature.LOAD_FROM_BOOT.isIn(scenario.effectiveRevision())) {
             workload.refillAtBoot();
         }

@@ -1,0 +1,117 @@
+package dev.lockstep.workload;
+
+import dev.lockstep.data.Column;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.data.Table;
+import dev.lockstep.data.TableNumbers;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The column {@code op_count} of a trace. Earlier runtime revisions ignore it, whatever it contains. A trace does not know
+ * its revision, so an invalid count is rejected only when its scenario is validated.
+ */
+@Internal
+public final class TraceRepeats {
+
+    private static final String NAME = "op_count";
+    private static final int MAX_REPEATS = 10_000_000;
+    private static final String RULE =
+            "must be an integer of at least 1, and all counts must add at most " + MAX_REPEATS + " operations";
+
+    private final Column column;
+    private final int headerLine;
+    private final int[] counts;
+    private final @Nullable String problem;
+
+    private TraceRepeats(Column column, int headerLine, int[] counts, @Nullable String problem) {
+        this.column = column;
+        this.headerLine = headerLine;
+        this.counts = counts;
+        this.problem = problem;
+    }
+
+    /** Returns the counts of a table, or null if it has no such column. */
+    static @Nullable TraceRepeats of(Table table) {
+        Column column = table.columns().stream()
+                .filter(each -> each.base().equals(NAME))
+                .findFirst()
+                .orElse(null);
+        if (column == null) {
+            return null;
+        }
+        try {
+            return new TraceRepeats(column, table.headerLine(), read(table, column), null);
+        } catch (InvalidInputException e) {
+            return new TraceRepeats(column, table.headerLine(), new int[0], e.getMessage());
+        }
+    }
+
+    private static int[] read(Table table, Column column) {
+        TableNumbers numbers = TableNumbers.of(table, List.of(column));
+        IntStream.Builder counts = IntStream.builder();
+        double added = 0;
+        for (Table.Row row : table) {
+            String cell = row.cells().get(column.index());
+            double count = cell.isEmpty() ? 1 : numbers.read(row, column, RULE).doubleValue();
+            added += count - 1;
+            if (count < 1 || count != Math.rint(count) || added > MAX_REPEATS) {
+                throw table.invalid(row, column.name() + "=" + cell + " " + RULE);
+            }
+            counts.add((int) count);
+        }
+        return counts.build().toArray();
+    }
+
+    /** Returns a workload as a runtime revision reads it. */
+    public static Workload asIn(int revision, Workload workload) {
+        if (RuntimeFeature.TRACE_REPEATS.isIn(revision)) {
+            return workload;
+        } else if (workload instanceof Phases all) {
+            return RecordCopy.with(
+                    all,
+                    "phases",
+                    all.phases().stream().map(phase -> asIn(revision, phase)).toList());
+        } else if (workload instanceof Renewals renewals && renewals.load() != null) {
+            return RecordCopy.with(renewals, "load", asIn(revision, renewals.load()));
+        } else if (workload instanceof Trace trace) {
+            TraceRepeats repeats = trace.lines().repeats();
+            return repeats == null ? trace : RecordCopy.with(trace, "csv", repeats.ignoredIn(trace.csv()));
+        }
+        return workload;
+    }
+
+    /** Renames the column, so that the note on ignored columns also gives the reason. */
+    private String ignoredIn(String csv) {
+        String[] lines = csv.split("\n", headerLine + 1);
+        lines[headerLine - 1] = lines[headerLine - 1].replace(
+                column.name(),
+                column.name() + " (requires runtime revision " + RuntimeFeature.TRACE_REPEATS.firstRevision() + ")");
+        return String.join("\n", lines);
+    }
+
+    Column column() {
+        return column;
+    }
+
+    /** Repeats each row, given in the order of the file. */
+    List<TraceRow> applyTo(List<TraceRow> rows) {
+        List<TraceRow> repeated = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            repeated.addAll(Collections.nCopies(problem == null ? counts[i] : 1, rows.get(i)));
+        }
+        return repeated;
+    }
+
+    void requireValid() {
+        if (problem != null) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}
