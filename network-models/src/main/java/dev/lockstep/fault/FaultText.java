@@ -10,7 +10,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formatting helpers for fault descriptions. */
@@ -57,11 +56,15 @@ final class FaultText {
         }
         if (!cluster.kinds().isEmpty()
                 || targets.stream().anyMatch(target -> MachineTargets.isMachine(target) || isClient(target, cluster))) {
-            return targets.stream().map(target -> subject(target, cluster)).collect(Collectors.joining(", "));
+            return NodeLists.abridged(targets, targets.size(), target -> subject(target, cluster));
         }
-        return targets.stream()
-                .map(target -> target.isRole() ? subject(target, cluster) : target.toString())
-                .collect(Collectors.joining(", ", "nodes ", ""));
+        return "nodes "
+                + NodeLists.abridged(
+                        NodeLists.withRanges(targets),
+                        targets.size(),
+                        target -> target.isRole() && !NodeSet.isNumeric(target)
+                                ? subject(target, cluster)
+                                : target.toString());
     }
 
     private static boolean isClient(NodeTarget target, Cluster cluster) {
@@ -69,7 +72,7 @@ final class FaultText {
     }
 
     static String names(List<NodeTarget> targets) {
-        return targets.size() == 1 ? name(targets.get(0)) : targets.toString();
+        return targets.size() == 1 ? name(targets.get(0)) : NodeLists.text(targets);
     }
 
     static String name(NodeTarget target) {

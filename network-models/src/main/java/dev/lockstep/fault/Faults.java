@@ -116,7 +116,10 @@ public final class Faults {
         return new OnNodes(targets(ids));
     }
 
-    /** Targets several nodes by role or id. */
+    /**
+     * Targets several nodes by role or id. Like every method that takes roles, this also accepts a range ({@code "0..499"}),
+     * a share ({@code "30%"}) or count ({@code "10 nodes"}) that the seed chooses, and {@code "rest"}.
+     */
     public OnNodes nodes(String... roles) {
         return new OnNodes(targets(roles));
     }
@@ -418,8 +421,9 @@ public final class Faults {
         public FaultPlan inTurn(Duration interval, Function<OnNode, Fault> fault) {
             Quantities.requireNotNegative("interval", interval);
             Quantities.requireNotEmpty("replicas", machines);
-            return new FaultPlan(IntStream.range(0, machines.size())
-                    .mapToObj(i -> fault.apply(at(at.plus(interval.multipliedBy(i))).new OnNode(machines.get(i))))
+            List<NodeTarget> steps = interval.isZero() ? machines : NodeSet.oneByOne(machines);
+            return new FaultPlan(IntStream.range(0, steps.size())
+                    .mapToObj(i -> fault.apply(at(at.plus(interval.multipliedBy(i))).new OnNode(steps.get(i))))
                     .toList());
         }
 
@@ -430,7 +434,7 @@ public final class Faults {
         public FaultPlan rollingRestart(Duration downtime, Duration gap) {
             Quantities.requireNotNegative("downtime", downtime);
             Quantities.requirePositive("gap", gap);
-            return new OnNodes(RestartTurn.numbered(machines))
+            return new OnNodes(RestartTurn.numbered(NodeSet.oneByOne(machines)))
                     .inTurn(downtime.plus(gap), node -> node.stop().lasting(downtime));
         }
 

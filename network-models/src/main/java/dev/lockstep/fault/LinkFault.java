@@ -4,6 +4,7 @@ import dev.lockstep.data.BitRate;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Share;
 import dev.lockstep.network.LinkTransport;
 import dev.lockstep.node.Internal;
@@ -90,6 +91,15 @@ public sealed interface LinkFault extends Fault
                     Stream.concat(groups.stream(), Stream.of(Faults.targets(ids)))
                             .toList(),
                     transport);
+        }
+
+        /** Returns a copy with an additional group of roles, ids or sets, as in {@link Faults#nodes(String...)}. */
+        public Partition withGroupOf(String... nodes) {
+            return RecordCopy.with(
+                    this,
+                    "groups",
+                    Stream.concat(groups.stream(), Stream.of(Faults.targets(nodes)))
+                            .toList());
         }
 
         @Override

@@ -57,7 +57,7 @@ final class LinkHandlers {
 
         @Override
         String text(LinkFault.Partition fault) {
-            return "partition " + fault.groups().stream().map(List::toString).collect(Collectors.joining(" "))
+            return "partition " + fault.groups().stream().map(NodeLists::text).collect(Collectors.joining(" "))
                     + window(fault);
         }
 
@@ -136,9 +136,10 @@ final class LinkHandlers {
         }
 
         private static List<NodeTarget> others(LinkFault.Partition fault, List<NodeTarget> group) {
+            Set<NodeTarget> members = new LinkedHashSet<>(group);
             return fault.targets().stream()
                     .distinct()
-                    .filter(node -> !group.contains(node))
+                    .filter(node -> !members.contains(node))
                     .toList();
         }
     }

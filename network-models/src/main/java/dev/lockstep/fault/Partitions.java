@@ -79,6 +79,17 @@ public final class Partitions {
     @Internal
     public static LinkFault.Partition isolating(
             List<NodeTarget> nodes, Cluster cluster, boolean fromClients, Duration at) {
+        if (nodes.stream().anyMatch(NodeSet::isNumeric)) {
+            Set<NodeTarget> inside = new LinkedHashSet<>(nodes);
+            Stream<NodeTarget> otherClients = range(cluster.replicas(), fromClients ? cluster.size() : 0).stream()
+                    .filter(client -> !inside.contains(client));
+            // with its pool, because a role may be named rest
+            NodeTarget rest = NodeTarget.role(NodeSet.REST + " of " + NodeSet.ALL);
+            return new LinkFault.Partition(
+                    at,
+                    null,
+                    List.of(nodes, Stream.concat(Stream.of(rest), otherClients).toList()));
+        }
         if (nodes.stream().noneMatch(MachineTargets::isMachine)) {
             return isolating(nodes, fromClients ? cluster.size() : cluster.replicas(), at);
         }

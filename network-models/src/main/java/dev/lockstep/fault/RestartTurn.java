@@ -22,10 +22,12 @@ public record RestartTurn(String role, int step, int steps) {
     public static List<NodeTarget> numbered(List<NodeTarget> targets) {
         int steps = targets.size();
         return IntStream.range(0, steps)
-                .mapToObj(i ->
-                        steps > 1 && MachineTargets.isUnresolved(targets.get(i)) && !Trigger.isRelative(targets.get(i))
-                                ? NodeTarget.role(plainRole(targets.get(i)) + " " + (i + 1) + "/" + steps)
-                                : targets.get(i))
+                .mapToObj(i -> steps > 1
+                                && MachineTargets.isUnresolved(targets.get(i))
+                                && !Trigger.isRelative(targets.get(i))
+                                && !NodeSet.isNumeric(targets.get(i))
+                        ? NodeTarget.role(plainRole(targets.get(i)) + " " + (i + 1) + "/" + steps)
+                        : targets.get(i))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.fault;
 
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.node.Internal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,16 @@ public final class TargetLists {
         }
         Ends ends = Ends.of(fault);
         return with(fault, "from", ends.from, change).flatMap(changed -> with(changed, "to", ends.to, change));
+    }
+
+    /** Returns the lists that {@link #map} changes, in the same order. */
+    public static List<List<NodeTarget>> of(Fault fault) {
+        List<List<NodeTarget>> lists = new ArrayList<>();
+        map(fault, list -> {
+            lists.add(list);
+            return list;
+        });
+        return lists;
     }
 
     private static Optional<Fault> with(

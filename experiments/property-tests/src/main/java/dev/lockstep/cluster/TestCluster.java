@@ -4,6 +4,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.fault.GroupRole;
@@ -24,6 +25,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.engine.SteppedRun;
 import dev.lockstep.scenario.results.EndedRun;
+import dev.lockstep.scenario.syntax.SetExpansion;
 import dev.lockstep.story.LiveRecording;
 import dev.lockstep.story.Recording;
 import java.time.Duration;
@@ -335,6 +337,12 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
                     + " must not be before the current time, " + DurationText.format(now())
                     + "; use inject(now -> ...) to begin a fault now");
         }
+        SetExpansion.expand(scenario, FaultPlan.of(fault), run.run().seed())
+                .faults()
+                .forEach(this::injectExpanded);
+    }
+
+    private void injectExpanded(Fault fault) {
         for (NodeTarget target : FaultType.handler(fault).requiredAtStart(fault)) {
             String role = MachineTargets.id(target) < 0
                     ? MachineTargets.selector(target).role()

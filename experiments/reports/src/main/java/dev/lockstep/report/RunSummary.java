@@ -344,9 +344,8 @@ final class RunSummary {
 
     /** Lists the faults that had an effect, if there are any. */
     static List<String> faults(RunResult result, int room) {
-        List<String> faults = FaultWindow.effective(result.faults()).stream()
-                .map(FaultWindow::fault)
-                .toList();
+        List<String> faults =
+                FaultRows.of(result.faults()).stream().map(FaultWindow::fault).toList();
         return faults.isEmpty()
                 ? List.of()
                 : fit(

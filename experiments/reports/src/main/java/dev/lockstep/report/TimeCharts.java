@@ -17,7 +17,6 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
-import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
@@ -79,8 +78,7 @@ final class TimeCharts {
         String unit = seconds > 36_000 ? "h" : seconds > 600 ? "min" : "s";
         this.secondsPerUnit = unit.equals("h") ? 3_600 : unit.equals("min") ? 60 : 1;
         this.time = ChartAxis.linear(clock, unit);
-        this.bands = result.faults().stream()
-                .filter(FaultWindow::hadEffect)
+        this.bands = FaultRows.of(result.faults()).stream()
                 .limit(Timeline.MAX_FAULTS)
                 .map(fault -> new Band(
                         fault.fault(), fault.fromSeconds() / secondsPerUnit, fault.untilSeconds() / secondsPerUnit))
@@ -125,7 +123,7 @@ final class TimeCharts {
                 blocks.add(table.toTable());
             }
         }
-        int faults = FaultWindow.effective(result.faults()).size();
+        int faults = FaultRows.of(result.faults()).size();
         if (faults > bands.size()) {
             blocks.add(new Prose(
                     "The first " + bands.size() + " of " + ReportNumbers.integer(faults) + " faults are shown."));

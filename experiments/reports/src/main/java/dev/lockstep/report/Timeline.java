@@ -38,7 +38,7 @@ final class Timeline {
 
     /** Returns the lines of the timeline. */
     List<String> lines(List<FaultWindow> planned) {
-        List<FaultWindow> faults = FaultWindow.effective(planned);
+        List<FaultWindow> faults = FaultRows.of(planned);
         List<String> lines = new ArrayList<>(bars.lines(secondsPerColumn));
         lines.add("  " + axis());
         lines.addAll(changes());
@@ -53,7 +53,7 @@ final class Timeline {
 
     /** Returns the timeline for a small screen. Faults that do not get a row of their own share the last one. */
     List<String> within(List<FaultWindow> planned, int maxLines, int width) {
-        List<FaultWindow> faults = FaultWindow.effective(planned);
+        List<FaultWindow> faults = FaultRows.of(planned);
         List<String> lines = lines(List.of());
         int room = maxLines - lines.size();
         int named = faults.size() <= room ? faults.size() : Math.max(0, room - 1);

@@ -9,6 +9,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.syntax.SetExpansion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,8 +30,14 @@ public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
         return new RunPlan(faults(scenario, deployment, seed), administration(scenario, deployment, seed));
     }
 
+    /** Returns the scenario's own faults for an analysis that has no seed. Each count or share has one possible choice of nodes. */
+    public static FaultPlan listed(Scenario scenario) {
+        return SetExpansion.expand(scenario, scenario.faults(), 0);
+    }
+
     private static FaultPlan faults(Scenario scenario, Deployment<?> deployment, long seed) {
-        List<Fault> all = new ArrayList<>(scenario.faults().faults());
+        List<Fault> all = new ArrayList<>(
+                SetExpansion.expand(scenario, scenario.faults(), seed).faults());
         FaultIntensity intensity = scenario.randomFaults();
         if (intensity != null) {
             FaultPlan generated = new FaultGenerator(
@@ -41,7 +48,7 @@ public record RunPlan(FaultPlan faults, List<ScheduledAction> administration) {
                             new Behaviours(deployment.behaviours()),
                             deployment.survivedByzantine())
                     .generate(seed);
-            all.addAll(new AllowedFaults(scenario).fit(scenario.faults().faults(), generated.faults()));
+            all.addAll(new AllowedFaults(scenario).fit(all, generated.faults()));
         }
         Pauses pauses = scenario.pauses();
         if (pauses != null) {

@@ -1,10 +1,12 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ public record SweepParameter(
     private static final String FORM =
             " must have the form path=value1,value2, such as network.loss=0,0.01, or path=from..to step by, such as"
                     + " network.loss=0..0.2 step 0.05";
+
+    private static final Pattern NODE_LIST =
+            Pattern.compile("(faults|overrides)\\..*\\.(nodes?|machines?|groups|from|to|victims|peers)[.\\d]*");
 
     public SweepParameter {
         values = List.copyOf(values);
@@ -72,10 +77,16 @@ public record SweepParameter(
                 return new SweepParameter(path, List.of(), range.get(), text);
             } else {
                 throw new InvalidInputException("--set " + text + " must have a step for " + item + ", such as " + item
-                        + " step 1, because the range is part of a list");
+                        + " step 1, because the range is part of a list" + nodeRangeHint(path, item));
             }
         }
         return new SweepParameter(path, new Axis(path, values).values(), null, text);
+    }
+
+    private static String nodeRangeHint(String path, String range) {
+        return NODE_LIST.matcher(path).matches() && IdRange.matches(range)
+                ? "; for one set of nodes, write [" + range + "]"
+                : "";
     }
 
     private static Optional<NumberRange> range(String text, String item) {
@@ -94,7 +105,8 @@ public record SweepParameter(
     Axis axis() {
         if (range != null) {
             throw new InvalidInputException("--set " + text + " must have a step in a grid, such as " + range.text()
-                    + " step 1; other designs, such as --design sobol, sample the range");
+                    + " step 1; other designs, such as --design sobol, sample the range"
+                    + nodeRangeHint(path, range.text()));
         }
         return new Axis(path, values);
     }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.node.RecordClass;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,7 +96,8 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                 values.add(component(component, null, context, defaults == null ? base : defaults));
                 unset = unset.withAutomatic(name);
             } else {
-                values.add(component(component, node, context, base));
+                values.add(component(
+                        component, node == null ? null : withoutRanges(component, node, context), context, base));
                 unset = node == null ? unset : unset.without(name);
             }
         }
@@ -103,6 +105,17 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             return type.create(values, unset);
         } catch (InvocationTargetException e) {
             throw invalid(context.getParser(), e);
+        }
+    }
+
+    private static JsonNode withoutRanges(RecordComponent component, JsonNode value, DeserializationContext context)
+            throws FieldException {
+        try {
+            return component.getGenericType() instanceof ParameterizedType generic
+                    ? IdRange.expand(component.getName(), value, context.constructType(generic))
+                    : value;
+        } catch (IllegalArgumentException e) {
+            throw new FieldException(context.getParser(), FieldException.Kind.FIELD, String.valueOf(e.getMessage()));
         }
     }
 

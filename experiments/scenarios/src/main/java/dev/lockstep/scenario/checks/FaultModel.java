@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.faults.ClockDrift;
@@ -235,11 +236,12 @@ public final class FaultModel {
 
     private Optional<Duration> healed() {
         return FaultTimes.healed(
-                scenario.faults(), scenario.cluster(), Integer.MAX_VALUE, false, deployment.needsNoQuorum());
+                RunPlan.listed(scenario), scenario.cluster(), Integer.MAX_VALUE, false, deployment.needsNoQuorum());
     }
 
     private long byzantineReplicas() {
-        return FaultTimes.byzantineReplicas(scenario.faults(), scenario.cluster(), deployment.recoversByReboot());
+        return FaultTimes.byzantineReplicas(
+                RunPlan.listed(scenario), scenario.cluster(), deployment.recoversByReboot());
     }
 
     private long replicasLosingData() {
@@ -288,8 +290,8 @@ public final class FaultModel {
      * different node if it targets a role, and a clock fault may be active at any time in the span of its trigger.
      */
     private FaultPlan worstCase() {
-        List<Fault> all = new ArrayList<>(scenario.faults().faults());
-        for (Fault trigger : scenario.faults().faults()) {
+        List<Fault> all = new ArrayList<>(RunPlan.listed(scenario).faults());
+        for (Fault trigger : List.copyOf(all)) {
             for (Fault fault : FaultType.handler(trigger).mayInject(trigger)) {
                 if (fault instanceof NodeFault.Clock clock) {
                     all.add(new NodeFault.Clock(

@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class ProcessLimits {
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             if (!isSupported(fault)) {
-                boolean isListed = i < scenario.faults().faults().size();
+                boolean isListed = i < RunPlan.listed(scenario).size();
                 String field = isListed ? "faults[" + i + "]=" : "the random fault ";
                 throw new IllegalArgumentException(field + fault.text(scenario.cluster())
                         + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));

@@ -13,6 +13,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.scenario.FaultAssumptions;
+import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -149,8 +150,9 @@ public final class AllowedFaults {
         if (scenario.faultModel() == null) {
             return List.of();
         }
-        List<Fault> faults = new ArrayList<>(scenario.faults().faults());
-        retain(scenario.faults().faults()).forEach(faults::remove);
+        List<Fault> listed = RunPlan.listed(scenario).faults();
+        List<Fault> faults = new ArrayList<>(listed);
+        retain(listed).forEach(faults::remove);
         return faults;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.faults;
 
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.GroupRole;
 import dev.lockstep.fault.MachineTargets;
@@ -74,6 +75,9 @@ final class NodeSets {
             return range(one.replicas(), one.size());
         } else if (name.matches("\\d{1,9}") && Integer.parseInt(name) < one.size()) {
             return single(Integer.parseInt(name));
+        } else if (IdRange.matches(name)) {
+            IdRange listed = IdRange.parse("faultModel." + field, name, one.size());
+            return range(listed.first(), listed.last() + 1);
         }
         List<String> known = new ArrayList<>(one.kinds().names());
         known.addAll(List.of(REPLICAS, CLIENTS));

@@ -11,7 +11,9 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultTimes;
 import dev.lockstep.scenario.faults.FaultEnds;
+import dev.lockstep.scenario.syntax.SetExpansion;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,10 +42,11 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
         List<Fault> effective = new ArrayList<>();
         Map<Fault, String> lostData = new LinkedHashMap<>();
         Map<Integer, DoubleSummaryStatistics> starts = startsByTrigger(windows, injector);
+        List<Fault> written = written(scenario);
         for (int i = 0; i < resolved.size(); i++) {
             Fault fault = resolved.faults().get(i);
             String reason = injector.whyNoEffect(i);
-            boolean isGenerated = injector.origin(i) >= scenario.faults().size();
+            boolean isGenerated = injector.origin(i) >= written.size();
             String exitReason = injector.exitReason(i);
             if (exitReason != null) {
                 windows.set(i, NodeExits.window(fault, cluster, windows.get(i), exitReason));
@@ -60,19 +63,33 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective, Map<Fault, 
             } else if (!isGenerated || FaultType.of(fault) != FaultType.HEAL) {
                 // the heal of a random plan only marks the end of the fault-injection phase
                 FaultWindow window = windows.get(i);
+                String planned = i < written.size() && !(fault instanceof NodeFault)
+                        ? written.get(i).text(cluster)
+                        : injector.plannedText(i);
                 windows.set(
                         i,
                         new FaultWindow(
                                 window.fault(),
                                 window.fromSeconds(),
                                 window.fromSeconds(),
-                                new FaultWindow.NoEffect(reason, injector.plannedText(i), isGenerated)));
+                                new FaultWindow.NoEffect(reason, planned, isGenerated)));
             }
         }
         FaultEnds ends = new FaultEnds(resolved);
         Set<Fault> endless =
                 effective.stream().filter(fault -> ends.of(fault) == null).collect(Collectors.toSet());
         return new FaultOutcomes(List.copyOf(windows), new FaultPlan(effective), lostData, endless);
+    }
+
+    /** Returns the scenario's fault for each listed fault of the run. Its sets are the same for all seeds. */
+    private static List<Fault> written(Scenario scenario) {
+        List<List<Fault>> parts = SetExpansion.byFault(scenario, scenario.faults(), 0);
+        List<Fault> written = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            written.addAll(Collections.nCopies(
+                    parts.get(i).size(), scenario.faults().faults().get(i)));
+        }
+        return written;
     }
 
     private static FaultWindow naming(List<String> heldThreads, FaultWindow window) {

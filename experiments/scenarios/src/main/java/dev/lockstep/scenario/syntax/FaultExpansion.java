@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.HeapLimit;
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
@@ -23,11 +24,13 @@ import dev.lockstep.fault.Faults;
 import dev.lockstep.fault.HealthGatedRestart;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.MachineTargets;
+import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Partitions;
 import dev.lockstep.fault.RestartTurn;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
@@ -39,17 +42,18 @@ import java.util.stream.IntStream;
 
 /**
  * Expands the fault list of a scenario file into plain faults: lists and regions into their nodes, and repetitions and rolling
- * restarts into their occurrences. Runs, capsules and the shrinker see only the result.
+ * restarts into their occurrences. Runs, capsules and the shrinker see only the result. Sets of nodes remain for
+ * {@link SetExpansion}.
  */
 @Internal
 public final class FaultExpansion {
 
     private static final String FAULTS = "faults";
     private static final String FROM = "from";
-    private static final int MAX_FAULTS = 1_000_000;
+    static final int MAX_FAULTS = 1_000_000;
 
     /** A run stores each fault as a record, as an entry of the injector, as a window with its text, and as JSON. */
-    private static final int MIN_BYTES_PER_FAULT = 500;
+    static final int MIN_BYTES_PER_FAULT = 500;
 
     private final Scenario scenario;
     private final FaultTargets targets;
@@ -179,7 +183,7 @@ public final class FaultExpansion {
      */
     private void validate(String path, FaultPlan plan) {
         try {
-            plan.validate(scenario.cluster(), targets.roles(), behaviours);
+            SetExpansion.validate(scenario, plan, targets.roles(), behaviours);
             plan.requireGroups(scenario.groups());
             FaultTypeNames.require(scenario.protocol(), plan.faults());
             ScenarioValidation.checkFaultTimes(plan.faults(), scenario.duration());
@@ -251,13 +255,19 @@ public final class FaultExpansion {
             }
         }
         if (fields.get(GROUPS) instanceof ArrayNode groups) {
+            boolean hasSet = IntStream.range(0, groups.size())
+                    .mapToObj(i -> scoped.read(GROUPS + "[" + i + "]", groups.get(i), true))
+                    .flatMap(List::stream)
+                    .anyMatch(target -> scoped.setOf(target) != null);
             for (int i = 0; i < groups.size(); i++) {
                 String field = GROUPS + "[" + i + "]";
                 JsonNode group = groups.get(i);
                 groups.set(i, toTree(scoped.read(field, group, true)));
                 // [0, 1] is more likely one group with its brackets missing than two groups
-                if (!group.isContainerNode() && !scoped.namesRegion(field, group)) {
-                    throw new IllegalArgumentException(field + "=" + group.asText() + " must be a list or a region");
+                boolean isSide = (hasSet && !group.isNumber()) || IdRange.matches(group.asText());
+                if (!isSide && !group.isContainerNode() && !scoped.namesRegion(field, group)) {
+                    throw new IllegalArgumentException(field + "=" + group.asText() + " must be a list or a region"
+                            + (hasSet ? ": write [" + group + "] for that node, or {count: " + group + "}" : ""));
                 }
             }
         }
@@ -285,7 +295,8 @@ public final class FaultExpansion {
         List<NodeTarget> nodes = scoped.readDistinct(field, value, isolates);
         Quantities.requireNotEmpty(field, nodes);
         if (kind.type() == FaultSyntax.RollingRestart.class) {
-            return rollingRestart(LockstepMapper.json().bind(fields, FaultSyntax.RollingRestart.class), nodes);
+            return rollingRestart(
+                    LockstepMapper.json().bind(fields, FaultSyntax.RollingRestart.class), restartSteps(nodes));
         }
         if (given.isEmpty()) {
             throw new IllegalArgumentException(
@@ -293,16 +304,34 @@ public final class FaultExpansion {
         }
         boolean isRegion = scoped.namesRegion(field, value);
         if (isolates && (isRegion || nodes.size() > 1)) {
-            return FaultPlan.of(isolateTogether((LinkFault) bind(kind, fields.put(NODE, 0)), nodes, isRegion));
+            return FaultPlan.of(
+                    isolateTogether((LinkFault) bind(kind, fields.put(NODE, 0)), nodes, scenario.cluster(), isRegion));
         }
         return new FaultPlan(nodes.stream()
                 .map(node -> bind(kind, fields.set(NODE, toTree(node))))
                 .toList());
     }
 
-    private Fault isolateTogether(LinkFault isolate, List<NodeTarget> nodes, boolean isRegion) {
-        LinkFault.Partition partition = Partitions.isolating(nodes, scenario.cluster(), isRegion, isolate.at());
+    static Fault isolateTogether(LinkFault isolate, List<NodeTarget> nodes, Cluster cluster, boolean isRegion) {
+        LinkFault.Partition partition = Partitions.isolating(nodes, cluster, isRegion, isolate.at());
         return new LinkFault.Partition(isolate.at(), isolate.lasts(), partition.groups(), isolate.transport());
+    }
+
+    /** Returns one target for each step, because the schedule is fixed before the seed is known. */
+    private List<NodeTarget> restartSteps(List<NodeTarget> nodes) {
+        List<NodeTarget> steps = new SetSelection(targets, scenario.cluster(), 0, false)
+                .select(List.of(nodes)).get(0).stream().flatMap(List::stream).toList();
+        for (NodeTarget node : nodes) {
+            NodeSet set = targets.setOf(node);
+            if (set != null && set.isSample()) {
+                if (nodes.size() > 1) {
+                    throw new IllegalArgumentException(
+                            "nodes=" + set + " must be the only target of a rolling restart");
+                }
+                return set.steps(steps.size());
+            }
+        }
+        return steps;
     }
 
     private FaultPlan rollingRestart(FaultSyntax.RollingRestart restart, List<NodeTarget> nodes) {

@@ -109,12 +109,30 @@ final class FaultSchemas {
         ObjectNode selector = JsonTrees.emptyObject().put("type", "object").put("additionalProperties", false);
         selector.put("minProperties", 1).put("maxProperties", 2);
         ObjectNode target = types.of(NodeTarget.class);
+        ObjectNode sample = sample();
         for (String field : FaultSyntax.SELECTORS) {
             selector.withObjectProperty(PROPERTIES)
-                    .set(field, FaultTargets.REGION_FIELDS.contains(field) ? regions() : anyOf(target, listOf(target)));
+                    .set(
+                            field,
+                            FaultTargets.REGION_FIELDS.contains(field)
+                                    ? regions()
+                                    : anyOf(target, sample, listOf(target)));
         }
         selector.withObjectProperty(PROPERTIES).set(FaultTargets.GROUP, types.of(int.class));
-        return define("NodeSelection", anyOf(target, selector, listOf(anyOf(target, selector))));
+        return define("NodeSelection", anyOf(target, selector, sample, listOf(anyOf(target, selector, sample))));
+    }
+
+    private ObjectNode sample() {
+        ObjectNode sample = JsonTrees.emptyObject().put("type", "object").put("additionalProperties", false);
+        ObjectNode properties = sample.putObject(PROPERTIES);
+        properties.set(FaultTargets.COUNT, types.of(int.class));
+        properties.set(FaultTargets.SHARE, anyOf(types.of(double.class), types.of(String.class)));
+        properties.set(FaultTargets.OF, types.of(String.class));
+        properties.set(FaultTargets.GROUP, types.of(int.class));
+        ArrayNode amounts = sample.putArray("oneOf");
+        amounts.addObject().putArray(REQUIRED).add(FaultTargets.COUNT);
+        amounts.addObject().putArray(REQUIRED).add(FaultTargets.SHARE);
+        return define("NodeSample", sample);
     }
 
     private ObjectNode regions() {

@@ -2,10 +2,14 @@ package dev.lockstep.scenario.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.data.IdRange;
+import dev.lockstep.data.ShareText;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.GroupRole;
 import dev.lockstep.fault.MachineTargets;
+import dev.lockstep.fault.NodeSet;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.RegionTargets;
 import dev.lockstep.fault.Trigger;
@@ -21,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the targets of a fault in a scenario file: ids, roles, kinds, regions, machines, {@code all}, {@code clients}, or a list of
- * these.
+ * Parses the targets of a fault in a scenario file: ids, roles, kinds, regions, machines, {@linkplain NodeSet sets},
+ * {@code all}, {@code clients}, or a list of these.
  */
 final class FaultTargets {
 
@@ -37,7 +41,11 @@ final class FaultTargets {
 
     static final String GROUP = "group";
 
-    private static final int NO_GROUP = -1;
+    static final String COUNT = "count";
+    static final String SHARE = "share";
+    static final String OF = "of";
+
+    private static final int NO_GROUP = NodeSet.NO_GROUP;
 
     private final GroupIds ids;
 
@@ -177,7 +185,82 @@ final class FaultTargets {
         } else if (text.equals(CLIENTS)) {
             return clients(field);
         }
-        throw unknown(field, text);
+        NodeSet set = NodeSet.of(target);
+        if (set == null) {
+            throw unknown(field, text);
+        }
+        // rest of all keeps its pool, which distinguishes it from a role or region named rest
+        return set.form() == NodeSet.Form.REST && !hasGroup() ? List.of(target) : readSet(field, set);
+    }
+
+    /** Returns the set that a target denotes, or null. A role takes precedence over a set of the same name. */
+    @Nullable
+    NodeSet setOf(NodeTarget target) {
+        return !target.isRole() || isRole(target) ? null : NodeSet.of(target);
+    }
+
+    /** Returns the node ids or machine ids from which a set selects. There is at least one. */
+    List<NodeTarget> pool(NodeSet set) {
+        FaultTargets scoped = set.group() == NO_GROUP ? this : within(TextNode.valueOf(String.valueOf(set.group())));
+        String name = set.pool();
+        if (name.equals(ALL)) {
+            return scoped.range(0, scoped.scope().replicas());
+        } else if (name.equals(NodeSet.MACHINES)) {
+            return scoped.machines(OF, ALL);
+        } else if (IdRange.matches(name)) {
+            IdRange range = IdRange.parse(OF, name, scoped.scope().size());
+            return scoped.range(range.first(), range.last() + 1);
+        } else if (!name.equals(CLIENTS) && cluster.kinds().named(name).isEmpty() && !isRegion(name)) {
+            throw new IllegalArgumentException(
+                    OF + "=" + name + " must be all, clients, machines, a range, a kind of node or a region"
+                            + Suggestions.didYouMean(name, regions.names()));
+        }
+        return scoped.read(OF, TextNode.valueOf(name), false).stream()
+                .flatMap(target -> MachineTargets.nodes(target, cluster))
+                .toList();
+    }
+
+    private List<NodeTarget> readSet(String field, NodeSet set) {
+        boolean ofMachines = MACHINE_FIELDS.contains(field);
+        if (set.form() == NodeSet.Form.RANGE) {
+            IdRange range = IdRange.parse(field, set.amount(), ofMachines ? cluster.machines() : scope().size());
+            if (ofMachines) {
+                return range.ids().mapToObj(MachineTargets::machine).toList();
+            }
+            return hasGroup() ? range(range.first(), range.last() + 1) : List.of(NodeTarget.role(range.toString()));
+        } else if (set.form() == NodeSet.Form.SHARE && set.share(field).signum() == 0) {
+            throw new IllegalArgumentException(
+                    field + "=" + set + " must be a share above 0%, to select at least one node");
+        } else if (ofMachines && !set.pool().equals(ALL) && !set.pool().equals(NodeSet.MACHINES)) {
+            throw new IllegalArgumentException(field + "=" + set + " must select from all machines; use nodes instead");
+        }
+        return List.of(
+                set.within(ofMachines ? NodeSet.MACHINES : set.pool(), set.group() == NO_GROUP ? group : set.group())
+                        .target());
+    }
+
+    /** Reads {@code {count: 10}} or {@code {share: 0.3}}, each with an optional pool. */
+    private List<NodeTarget> readSample(String field, ObjectNode sample) {
+        JsonNode pool = sample.has(OF) ? sample.path(OF) : TextNode.valueOf(ALL);
+        if (sample.size() != (sample.has(OF) ? 2 : 1)
+                || !pool.isTextual()
+                || pool.asText().isBlank()) {
+            throw new IllegalArgumentException(
+                    field + "=" + sample + " must have either count or share, and optionally group and one name in of");
+        }
+        String count = sample.path(COUNT).asText();
+        if (sample.has(COUNT) && !count.matches("[1-9]\\d{0,8}")) {
+            throw new IllegalArgumentException(
+                    field + ".count=" + sample.path(COUNT) + " must be an integer from 1 to the number of nodes");
+        }
+        double share = sample.has(SHARE)
+                ? ShareText.parse(field + ".share", sample.path(SHARE).asText())
+                : 1;
+        if (share == 0) {
+            throw new IllegalArgumentException(field + ".share=0 must be above 0, to select at least one node");
+        }
+        NodeSet set = sample.has(COUNT) ? NodeSet.ofCount(Integer.parseInt(count)) : NodeSet.ofShare(share);
+        return readSet(field, set.within(pool.asText().strip(), NO_GROUP));
     }
 
     /** Returns {@code leader} for {@code zookeeper leader}, if that kind is the service, and likewise {@code follower}. */
@@ -191,6 +274,9 @@ final class FaultTargets {
     private List<NodeTarget> readObject(String field, ObjectNode object, boolean withClients) {
         ObjectNode selector = object.deepCopy();
         FaultTargets scoped = within(selector.remove(GROUP));
+        if (selector.has(COUNT) || selector.has(SHARE)) {
+            return scoped.readSample(field, selector);
+        }
         String name = selector.size() == 1 ? selector.fieldNames().next() : "";
         if (!FaultSyntax.SELECTORS.contains(name) || MACHINE_FIELDS.contains(field)) {
             throw unknown(field, object.toString());
@@ -230,6 +316,10 @@ final class FaultTargets {
                     : range(0, scope().replicas()).stream()
                             .map(replica -> MachineTargets.machine(cluster.machineOf(replica.id())))
                             .toList();
+        }
+        NodeSet set = NodeSet.of(target);
+        if (set != null) {
+            return readSet(field, set);
         }
         throw new IllegalArgumentException(field + "=" + text + " must be a machine id from 0 to "
                 + (cluster.machines() - 1) + ", all, or one of these roles: " + String.join(", ", roles));
@@ -271,15 +361,18 @@ final class FaultTargets {
         names.addAll(regions.names());
         List<String> kinds = cluster.kinds().names();
         names.addAll(kinds);
+        names.add(NodeSet.REST);
         return new IllegalArgumentException(field + "=" + text + " must be a node id from 0 to " + (scope().size() - 1)
                 + (hasGroup() ? " within the group" : "") + ", all, clients, or one of these roles: "
                 + String.join(", ", roles)
                 + (kinds.isEmpty() ? "" : "; or one of these kinds: " + String.join(", ", kinds))
                 + (regions.names().isEmpty() ? "" : "; or one of these regions: " + String.join(", ", regions.names()))
-                + Suggestions.didYouMean(text, names));
+                + (Suggestions.closest(text, names).isPresent()
+                        ? Suggestions.didYouMean(text, names)
+                        : "; or a set such as 0..2, 30%, {count: 2} or rest"));
     }
 
-    private static List<JsonNode> items(JsonNode value) {
+    static List<JsonNode> items(JsonNode value) {
         List<JsonNode> items = new ArrayList<>();
         if (value.isArray()) {
             value.forEach(items::add);

@@ -107,7 +107,9 @@ public final class KindExpansion {
             return;
         }
         List<Integer> named = kinds.select(node.asText(), groups);
-        if (named.isEmpty()) {
+        if (named.isEmpty() && OverrideSets.isSet(node)) {
+            ids.add(node);
+        } else if (named.isEmpty()) {
             List<String> names = Stream.concat(kinds.names().stream(), kinds.nodeNames().stream())
                     .toList();
             throw new IllegalArgumentException(field + "=" + node.asText() + " must be an id, or one of "

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.RegionTargets;
 import dev.lockstep.groups.GroupIds;
@@ -63,6 +64,8 @@ final class Layout {
             if (!selector.startsWith(MACHINE)) {
                 machinesIn(path, value.isValueNode() ? value.asText() : value.toString())
                         .forEach(machines::set);
+            } else if (IdRange.matches(value.asText())) {
+                IdRange.parse(path, value.asText(), cluster.machines()).ids().forEach(machines::set);
             } else if (value.isIntegralNumber()
                     && value.canConvertToInt()
                     && value.asInt() >= 0

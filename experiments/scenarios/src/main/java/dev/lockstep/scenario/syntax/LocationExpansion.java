@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Streams;
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -67,6 +68,8 @@ public final class LocationExpansion {
         LocationExpansion expansion = new LocationExpansion(fields.deepCopy(), bindCluster);
         expansion.expandOptions();
         expansion.expandOverrides();
+        OverrideSets.expand(
+                expansion.root.path(OVERRIDES), expansion.layout.scenario().nodes());
         return expansion.root;
     }
 
@@ -100,12 +103,13 @@ public final class LocationExpansion {
     }
 
     private static boolean isLocation(JsonNode value) {
-        return value.isObject() || (value.isTextual() && !value.asText().matches("-?\\d+"));
+        return value.isObject()
+                || (value.isTextual() && !value.asText().matches("-?\\d+") && !IdRange.matches(value.asText()));
     }
 
     private static boolean hasLocatedOverrides(JsonNode fields) {
         return Streams.stream(fields.path(OVERRIDES))
-                .anyMatch(entry -> Layout.SELECTORS.stream().anyMatch(entry::has));
+                .anyMatch(entry -> Layout.SELECTORS.stream().anyMatch(entry::has) || OverrideSets.occurIn(entry));
     }
 
     private void expandOptions() {
@@ -180,6 +184,7 @@ public final class LocationExpansion {
     }
 
     private Location location(String path, JsonNode written, int priority) {
+        OverrideSets.rejectSample(path, written);
         String selector =
                 written.isObject() && written.size() == 1 ? written.fieldNames().next() : "region";
         JsonNode value = written.isTextual() ? written : written.path(selector);

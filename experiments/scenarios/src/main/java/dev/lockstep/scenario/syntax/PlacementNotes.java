@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class PlacementNotes {
             scatteredWitness(scenario, regions, pinned).ifPresent(notes::add);
         }
         if (scenario.network().topology() instanceof Topology.Regions regions) {
+            scatteredPriorities(scenario, regions, pinned).ifPresent(notes::add);
             remoteClients(scenario, regions).ifPresent(notes::add);
             if (!RuntimeFeature.LOCAL_REPLICAS.isIn(scenario.effectiveRevision())
                     && mayUseDistantReplica(scenario, regions)) {
@@ -109,12 +111,8 @@ public final class PlacementNotes {
     private static Optional<String> scatteredWitness(
             Scenario scenario, Topology.Regions regions, @Nullable Map<Integer, List<Integer>> pinned) {
         Cluster cluster = scenario.cluster();
-        int groupSize = scenario.nodes() / scenario.groups();
         for (JsonNode witness : LockstepMapper.json().toTree(scenario.options()).path(LocationExpansion.WITNESSES)) {
-            List<String> used = IntStream.range(0, scenario.groups())
-                    .mapToObj(group -> regions.regionOf(group * groupSize + witness.asInt(), cluster))
-                    .distinct()
-                    .toList();
+            List<String> used = regionsOf(witness.asInt(), scenario, regions, cluster);
             if (used.size() > 1 && (pinned == null || !pinned.containsKey(witness.asInt()))) {
                 return Optional.of("witness " + witness + " is in a different region from group to group ("
                         + String.join(", ", used) + "); to keep it in one, set options.witnesses=[" + used.get(0)
@@ -122,5 +120,44 @@ public final class PlacementNotes {
             }
         }
         return Optional.empty();
+    }
+
+    /** A preferred position may move between regions if all replicas there have its priority. */
+    private static Optional<String> scatteredPriorities(
+            Scenario scenario, Topology.Regions regions, @Nullable Map<Integer, List<Integer>> pinned) {
+        if (scenario.groups() == 1
+                || !LocationExpansion.acceptsLocations(scenario.options(), LocationExpansion.PRIORITIES)) {
+            return Optional.empty();
+        }
+        JsonNode priorities = LockstepMapper.json().toTree(scenario.options()).path(LocationExpansion.PRIORITIES);
+        Cluster cluster = scenario.cluster();
+        int groupSize = scenario.nodes() / scenario.groups();
+        SetMultimap<String, Integer> byRegion = LinkedHashMultimap.create();
+        IntStream.range(0, scenario.nodes())
+                .forEach(node -> byRegion.put(
+                        regions.regionOf(node, cluster),
+                        priorities.path(node % groupSize).asInt()));
+        int lowest = Collections.min(byRegion.values());
+        for (int position = 0; position < groupSize; position++) {
+            List<String> used = regionsOf(position, scenario, regions, cluster);
+            if (priorities.path(position).asInt() > lowest
+                    && used.size() > 1
+                    && (pinned == null || !pinned.containsKey(position))
+                    && used.stream().anyMatch(region -> byRegion.get(region).size() > 1)) {
+                return Optional.of("options.leaderPriorities is by position, and replica " + position
+                        + " is in a different region from group to group (" + String.join(", ", used)
+                        + "); to prefer one region, set options.leaderPriorities={" + used.get(0) + ": 1}");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the regions that a position has in any group. */
+    private static List<String> regionsOf(int position, Scenario scenario, Topology.Regions regions, Cluster cluster) {
+        int groupSize = scenario.nodes() / scenario.groups();
+        return IntStream.range(0, scenario.groups())
+                .mapToObj(group -> regions.regionOf(group * groupSize + position, cluster))
+                .distinct()
+                .toList();
     }
 }

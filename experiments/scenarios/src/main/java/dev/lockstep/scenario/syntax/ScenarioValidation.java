@@ -31,6 +31,7 @@ import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
+import dev.lockstep.workload.TraceRepeats;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class ScenarioValidation {
         }
         Deployment<?> deployment = scenario.deployment();
         List<String> targets = CommonRoles.targets(deployment.roles(), cluster.kinds());
-        scenario.faults().validate(cluster, targets, new Behaviours(deployment.behaviours()));
+        SetExpansion.validate(scenario, scenario.faults(), targets, new Behaviours(deployment.behaviours()));
         scenario.faults().requireGroups(scenario.groups());
         FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
@@ -258,7 +259,7 @@ public final class ScenarioValidation {
     }
 
     private static void checkWorkloadTimes(Scenario scenario) {
-        scenario.workload().requireClients(scenario.clients());
+        TraceRepeats.asIn(scenario.effectiveRevision(), scenario.workload()).requireClients(scenario.clients());
         checkDirectReads(scenario, scenario.workload());
         Duration start = scenario.workload().start();
         if (scenario.clients() > 0 && start.compareTo(scenario.duration()) >= 0) {

@@ -71,8 +71,8 @@ public final class SchemaGenerator {
     /** Adds what {@link KindExpansion} removes. */
     private static void allowKinds(ObjectNode definitions) {
         ObjectNode override = definitions.withObject("/NodeOverride/properties");
-        ObjectNode nodes = override.withObjectProperty("nodes");
-        nodes.set("items", orName(nodes.get("items")));
+        ObjectNode nodes = JsonTrees.emptyObject().put("type", "array");
+        nodes.set("items", orName(JsonTrees.emptyObject().put("type", "integer")));
         override.set("nodes", orName(nodes));
         if (definitions.at("/KindOptions/properties") instanceof ObjectNode kind) {
             kind.putObject(KindExpansion.INCLUDE).put("type", "string");
@@ -85,11 +85,14 @@ public final class SchemaGenerator {
         ArrayNode targets = override.putArray("oneOf");
         targets.addObject().set("required", override.remove("required"));
         for (String selector : Layout.SELECTORS) {
-            properties
+            ArrayNode types = properties
                     .putObject(selector)
                     .putArray("type")
-                    .add(selector.startsWith(Layout.MACHINE) ? "integer" : "string")
+                    .add("string")
                     .add("array");
+            if (selector.startsWith(Layout.MACHINE)) {
+                types.add("integer");
+            }
             targets.addObject().putArray("required").add(selector);
         }
     }
@@ -97,6 +100,7 @@ public final class SchemaGenerator {
     private static void allowLocations(Record options, ObjectNode properties) {
         if (LocationExpansion.acceptsLocations(options, LocationExpansion.WITNESSES)) {
             ObjectNode witnesses = properties.withObjectProperty(LocationExpansion.WITNESSES);
+            witnesses.remove("anyOf");
             witnesses.putArray("type").add("array").add("string").add("object");
             witnesses
                     .putObject("items")
@@ -107,6 +111,8 @@ public final class SchemaGenerator {
         }
         if (LocationExpansion.acceptsLocations(options, LocationExpansion.PRIORITIES)) {
             ObjectNode priorities = properties.withObjectProperty(LocationExpansion.PRIORITIES);
+            priorities.remove("anyOf");
+            priorities.putObject("items").put("type", "integer");
             priorities.putArray("type").add("array").add("object");
             priorities.putObject("additionalProperties").put("type", "integer");
         }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Abbreviated;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.EnumAliases;
+import dev.lockstep.data.IdRange;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;
 import dev.lockstep.data.UnsetFields;
@@ -68,13 +69,20 @@ final class TypeSchemas {
             Type[] arguments = generic.getActualTypeArguments();
             if (Collection.class.isAssignableFrom(raw)) {
                 ObjectNode list = typed("array");
-                list.set("items", of(arguments[0]));
-                return list;
+                boolean hasIds = arguments[0].equals(Integer.class);
+                list.set("items", hasIds ? orRange(of(arguments[0])) : of(arguments[0]));
+                return hasIds ? orRange(list) : list;
             } else if (Map.class.isAssignableFrom(raw)) {
                 return ofMap(arguments[0], arguments[1]);
             }
         }
         return ofClass((Class<?>) type);
+    }
+
+    private static ObjectNode orRange(ObjectNode ids) {
+        ObjectNode either = JsonTrees.emptyObject();
+        either.putArray("anyOf").add(ids).add(typed("string").put("pattern", "^" + IdRange.SYNTAX + "$"));
+        return either;
     }
 
     private ObjectNode ofClass(Class<?> type) {
@@ -185,7 +193,7 @@ final class TypeSchemas {
     private ObjectNode ofMap(Type key, Type value) {
         ObjectNode map = typed("object");
         if (key == Integer.class) {
-            map.putObject("propertyNames").put("pattern", "^\\d+$");
+            map.putObject("propertyNames").put("pattern", "^(\\d+|" + IdRange.SYNTAX + ")$");
         }
         map.set("additionalProperties", of(value));
         return map;

@@ -1,0 +1,204 @@
+package dev.lockstep.scenario.syntax;
+
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.HeapLimit;
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeSet;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.TargetLists;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Replaces each {@link NodeSet} of a plan by its nodes, once the seed is known. Hosts, checks and capsules see only the
+ * result. The choice is keyed by a fault's kind and time, so other faults do not affect it.
+ */
+@Internal
+public final class SetExpansion {
+
+    private static final NodeTarget PLACEHOLDER = NodeTarget.node(0);
+    private static final int MIN_BYTES_PER_TARGET = 32;
+
+    private final Cluster cluster;
+    private final FaultTargets targets;
+    private final long seed;
+    private final Map<NodeSet, List<NodeTarget>> restartOrders = new LinkedHashMap<>();
+    private long faultCount;
+    private long targetCount;
+
+    private SetExpansion(Scenario scenario, long seed) {
+        this.cluster = scenario.cluster();
+        this.targets = new FaultTargets(scenario, false);
+        this.seed = seed;
+    }
+
+    /** Returns a plan with the nodes that this seed selects. */
+    public static FaultPlan expand(Scenario scenario, FaultPlan plan, long seed) {
+        return setsIn(plan).isEmpty() ? plan : new FaultPlan(flat(byFault(scenario, plan, seed)));
+    }
+
+    /**
+     * Returns the faults that replace each fault of a plan. Their number does not depend on the seed.
+     *
+     * @throws IllegalArgumentException if a set does not fit the cluster
+     */
+    public static List<List<Fault>> byFault(Scenario scenario, FaultPlan plan, long seed) {
+        return setsIn(plan).isEmpty()
+                ? plan.faults().stream().map(List::of).toList()
+                : new SetExpansion(scenario, seed).expandAll("faults", plan.faults(), Duration.ZERO);
+    }
+
+    /** Like {@link FaultPlan#validate}, for a plan that may have sets. */
+    static void validate(Scenario scenario, FaultPlan plan, List<String> roles, Behaviours behaviours) {
+        Set<String> names = new LinkedHashSet<>(roles);
+        if (names.addAll(setsIn(plan))) {
+            // first with the faults at the positions that the user knows
+            plan.validate(scenario.cluster(), names, behaviours);
+        }
+        expand(scenario, plan, 0).validate(scenario.cluster(), roles, behaviours);
+    }
+
+    private static List<String> setsIn(FaultPlan plan) {
+        return plan.faults().stream()
+                .flatMap(fault -> fault.targets().stream())
+                .filter(target -> NodeSet.of(target) != null)
+                .map(NodeTarget::toString)
+                .toList();
+    }
+
+    /** Faults that differ only in their node were written as one list, so they share a selection. */
+    private List<List<Fault>> expandAll(String field, List<Fault> faults, Duration origin) {
+        Map<Object, List<Integer>> entries = new LinkedHashMap<>();
+        for (int i = 0; i < faults.size(); i++) {
+            Object entry = faults.get(i) instanceof NodeFault ? onNode(faults.get(i), PLACEHOLDER) : i;
+            entries.computeIfAbsent(entry, first -> new ArrayList<>()).add(i);
+        }
+        List<List<Fault>> expanded = new ArrayList<>(Collections.nCopies(faults.size(), List.of()));
+        for (List<Integer> indexes : entries.values()) {
+            try {
+                Iterator<List<Fault>> parts = expandEntry(
+                                indexes.stream()
+                                        .map(index -> faults.get(index).aimed(this::resolveStep))
+                                        .toList(),
+                                origin)
+                        .iterator();
+                indexes.forEach(index -> expanded.set(index, counted(parts.next())));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        field + "[" + indexes.get(0) + "]: " + e.getMessage() + ", in "
+                                + faults.get(indexes.get(0)).text(),
+                        e);
+            }
+        }
+        return expanded;
+    }
+
+    private List<List<Fault>> expandEntry(List<Fault> entry, Duration origin) {
+        if (entry.stream()
+                .flatMap(fault -> fault.targets().stream())
+                .allMatch(target -> targets.setOf(target) == null)) {
+            return entry.stream().map(List::of).toList();
+        }
+        Fault fault = entry.get(0);
+        Duration at = origin.plus(fault.at());
+        SetSelection selection = new SetSelection(
+                targets,
+                cluster,
+                Mix.mix(key(FaultType.of(fault)), at.toNanos()),
+                fault instanceof LinkFault.Partition);
+        if (fault instanceof NodeFault) {
+            return onEachNode(entry, selection);
+        } else if (fault instanceof Trigger trigger) {
+            List<NodeTarget> watched =
+                    flat(selection.select(List.of(trigger.nodes())).get(0));
+            Trigger injecting = trigger.injecting(flat(expandAll(FaultSyntax.INJECT, trigger.inject(), at)));
+            return List.of(List.of(RecordCopy.with(injecting, FaultSyntax.NODES, watched)));
+        } else if (fault instanceof LinkFault.Isolate isolate) {
+            List<NodeTarget> nodes =
+                    flat(selection.select(List.of(isolate.targets())).get(0));
+            return List.of(List.of(
+                    nodes.size() == 1
+                            ? onNode(isolate, nodes.get(0))
+                            : FaultExpansion.isolateTogether(isolate, nodes, cluster, false)));
+        }
+        return List.of(List.of(withLists(fault, selection.select(TargetLists.of(fault)))));
+    }
+
+    private static List<List<Fault>> onEachNode(List<Fault> entry, SetSelection selection) {
+        List<List<NodeTarget>> lists = new ArrayList<>(TargetLists.of(entry.get(0)));
+        lists.add(0, entry.stream().map(fault -> ((NodeFault) fault).node()).toList());
+        List<List<List<NodeTarget>>> selected = selection.select(lists);
+        Fault template = withLists(entry.get(0), selected.subList(1, selected.size()));
+        return selected.get(0).stream()
+                .map(nodes -> nodes.stream().map(node -> onNode(template, node)).toList())
+                .toList();
+    }
+
+    private static Fault withLists(Fault fault, List<List<List<NodeTarget>>> selected) {
+        if (fault instanceof LinkFault.Partition partition) {
+            return RecordCopy.with(
+                    partition,
+                    FaultSyntax.GROUPS,
+                    selected.stream().map(SetExpansion::flat).toList());
+        }
+        Iterator<List<List<NodeTarget>>> lists = selected.iterator();
+        return TargetLists.map(fault, written -> flat(lists.next())).orElseThrow();
+    }
+
+    private NodeTarget resolveStep(NodeTarget target) {
+        NodeSet set = targets.setOf(target);
+        if (set == null || set.form() != NodeSet.Form.STEP) {
+            return target;
+        }
+        List<NodeTarget> order = restartOrders.computeIfAbsent(
+                NodeSet.ofShare(1).within(set.pool(), set.group()),
+                whole -> SetSelection.shuffled(targets.pool(whole), key(FaultType.ROLLING_RESTART)));
+        if (set.number() > order.size()) {
+            throw new IllegalArgumentException("count=" + set.number() + " must be at most " + order.size());
+        }
+        return order.get(set.number() - 1);
+    }
+
+    private long key(FaultType type) {
+        return new KeyedDraw(seed, "faults.sets", type.key(), 0).bits("order");
+    }
+
+    private List<Fault> counted(List<Fault> faults) {
+        faultCount += faults.size();
+        targetCount += faults.isEmpty() ? 0 : faults.get(0).targets().size();
+        if (faultCount > FaultExpansion.MAX_FAULTS) {
+            throw new IllegalArgumentException(
+                    "nodes must not yield more than " + FaultExpansion.MAX_FAULTS + " faults");
+        }
+        HeapLimit.require(
+                "a plan with " + faultCount + " faults",
+                faultCount * FaultExpansion.MIN_BYTES_PER_FAULT + targetCount * MIN_BYTES_PER_TARGET);
+        return faults;
+    }
+
+    private static Fault onNode(Fault fault, NodeTarget node) {
+        return (Fault) RecordCopy.with((Record) fault, FaultSyntax.NODE, node);
+    }
+
+    private static <T> List<T> flat(List<List<T>> lists) {
+        return lists.stream().flatMap(List::stream).toList();
+    }
+}
