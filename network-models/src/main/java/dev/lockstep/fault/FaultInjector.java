@@ -395,11 +395,13 @@ public final class FaultInjector {
     }
 
     /** Activates a network rule. The fault counts as effective once the rule applies to a message. */
-    Injection enforce(LinkRule rule, String whyNoEffect) {
-        ActiveRule active = new ActiveRule(rule);
+    Injection enforce(LinkRule rule, LinkFault fault, String whyNoEffect) {
+        ActiveRule active = new ActiveRule(rule, fault.transport());
+        String reason = fault.transport() == null
+                ? whyNoEffect
+                : whyNoEffect + ", counting " + FaultText.only(fault.transport());
         host.changeNetwork(() -> network.activate(active));
-        return new Injection(
-                () -> host.changeNetwork(() -> network.deactivate(active)), active::wasApplied, whyNoEffect);
+        return new Injection(() -> host.changeNetwork(() -> network.deactivate(active)), active::wasApplied, reason);
     }
 
     /**
@@ -515,12 +517,21 @@ public final class FaultInjector {
             return;
         }
         Fault fault = MachineTargets.areShared(cluster) ? resolved : parts.get(0);
-        ActiveFault window = new ActiveFault(index, fault, identity);
+        ActiveFault window = new ActiveFault(index, withoutSoleTransport(fault), identity);
         entry.resolved = fault;
         entry.outcome = window::whyNoEffect;
-        host.publish(-1, new FaultEvent.Began(index, fault));
+        host.publish(-1, new FaultEvent.Began(index, window.fault()));
         inject(window, parts);
         backups.remove(index);
+    }
+
+    /** Omits a transport that carries all messages, so that observers see one only if the other may still connect the nodes. */
+    private Fault withoutSoleTransport(Fault fault) {
+        return fault instanceof LinkFault link
+                        && link.transport() != null
+                        && link.transport() == network.transportUse().only()
+                ? (Fault) RecordCopy.with((Record) fault, "transport", null)
+                : fault;
     }
 
     private void skip(int index, String reason) {

@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.network.LinkTransport;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import java.math.BigDecimal;
@@ -23,16 +24,25 @@ final class FaultText {
         return " at " + DurationText.format(fault.at());
     }
 
-    /** Formats the start time and duration for a plan listing. */
+    /** Formats any transport, the start time and the duration for a plan listing. */
     static String window(Fault fault) {
         Duration window = fault.window();
-        return at(fault) + (window == null ? "" : " for " + DurationText.format(window));
+        return transport(fault) + at(fault) + (window == null ? "" : " for " + DurationText.format(window));
     }
 
-    /** Formats the duration for use in a sentence. */
+    /** Formats any transport and the duration for use in a sentence. */
     static String lasting(Fault fault) {
         Duration window = fault.window();
-        return window == null || window.isZero() ? "" : " for " + DurationText.format(window);
+        return transport(fault) + (window == null || window.isZero() ? "" : " for " + DurationText.format(window));
+    }
+
+    private static String transport(Fault fault) {
+        LinkTransport transport = fault instanceof LinkFault link ? link.transport() : null;
+        return transport == null ? "" : " (" + only(transport) + ")";
+    }
+
+    static String only(LinkTransport transport) {
+        return transport == LinkTransport.DATAGRAM ? "only datagrams" : "only streams";
     }
 
     /** Returns a copy for display in which names replace the ids, if the cluster has kinds. It cannot be injected. */

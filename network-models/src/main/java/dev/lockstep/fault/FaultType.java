@@ -27,6 +27,7 @@ import static dev.lockstep.fault.FaultType.Wrapper.HINDERED;
 import static dev.lockstep.fault.FaultType.Wrapper.NONE;
 import static dev.lockstep.fault.FaultType.Wrapper.OPTIONAL;
 
+import dev.lockstep.network.LinkTransport;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -237,6 +238,21 @@ public enum FaultType {
     /** Returns whether a fault may destroy data that its node has synced. */
     public static boolean mayLoseSyncedData(Fault fault) {
         return handler(fault).mayLoseSyncedData(fault);
+    }
+
+    /** Returns whether a fault is limited to one transport, so that the other may still connect its nodes. */
+    public static boolean sparesATransport(Fault fault) {
+        return fault instanceof LinkFault link && link.transport() != null;
+    }
+
+    /** Returns whether a fault leaves streams intact. A system with both transports is assumed to replicate over those. */
+    public static boolean sparesStreams(Fault fault) {
+        return fault instanceof LinkFault link && link.transport() == LinkTransport.DATAGRAM;
+    }
+
+    /** Returns whether a fault limits the bandwidth of links. */
+    public static boolean limitsBandwidth(Fault fault) {
+        return fault instanceof LinkFault.Degrade degrade && degrade.bandwidth() != null;
     }
 
     /** Returns whether a fault scales the CPU or disk times of its nodes. */

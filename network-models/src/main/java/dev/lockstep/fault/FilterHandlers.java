@@ -61,9 +61,9 @@ final class FilterHandlers {
             return List.of();
         }
 
-        static Injection enforce(LinkRule.Filter rule, FaultInjector injector) {
+        static Injection enforce(LinkRule.Filter rule, LinkFault fault, FaultInjector injector) {
             String selected = rule.share() < 1 ? ", or none was selected" : "";
-            return injector.enforce(rule, "its links carried no message of that type" + selected)
+            return injector.enforce(rule, fault, "its links carried no message of that type" + selected)
                     .unless(rule.share() == 0, "its share is zero");
         }
     }
@@ -85,6 +85,7 @@ final class FilterHandlers {
             return enforce(
                     new LinkRule.Filter(
                             links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), null),
+                    fault,
                     injector);
         }
 
@@ -139,7 +140,8 @@ final class FilterHandlers {
             LinkSet links = between(fault.from(), fault.to(), injector.cluster());
             LinkRule.Filter rule = new LinkRule.Filter(
                     links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), fault.delay());
-            return enforce(rule, injector).unless(fault.delay().equals(DurationDistribution.ZERO), "its delay is zero");
+            return enforce(rule, fault, injector)
+                    .unless(fault.delay().equals(DurationDistribution.ZERO), "its delay is zero");
         }
 
         @Override
@@ -176,6 +178,7 @@ final class FilterHandlers {
             LinkSet links = cut(fault, injector.cluster());
             return injector.enforce(
                             LinkRule.Filter.byRound(links, injector.byzantine().schedule()),
+                            fault,
                             "no message crossed between its sides, other than segments of sockets")
                     .unless(links.isEmpty(), "it cuts no link: it needs at least two nodes");
         }

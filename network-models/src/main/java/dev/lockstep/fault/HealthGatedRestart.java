@@ -181,7 +181,9 @@ public final class HealthGatedRestart {
 
     private boolean disconnectsReplica(Fault fault) {
         FaultType type = FaultType.of(fault);
-        if (fault instanceof LinkFault.Partition partition) {
+        if (FaultType.sparesStreams(fault)) {
+            return false;
+        } else if (fault instanceof LinkFault.Partition partition) {
             return partition.groups().stream()
                             .filter(group -> hasReplica(group.stream()))
                             .count()

@@ -17,6 +17,17 @@ record Injection(Runnable undo, BooleanSupplier hasEffect, String whyNoEffect) {
         return new Injection(() -> {}, () -> hadEffect, whyNoEffect);
     }
 
+    /** Combines two parts of one fault. It has an effect if either has. */
+    Injection and(Injection other) {
+        return new Injection(
+                () -> {
+                    undo.run();
+                    other.undo.run();
+                },
+                () -> hasEffect.getAsBoolean() || other.hasEffect.getAsBoolean(),
+                whyNoEffect);
+    }
+
     /** Returns a copy marked as having no effect if {@code isIneffective} is true, or else this injection. */
     Injection unless(boolean isIneffective, String reason) {
         return isIneffective ? new Injection(undo, () -> false, reason) : this;

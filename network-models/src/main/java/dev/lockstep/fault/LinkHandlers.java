@@ -7,10 +7,12 @@ import static dev.lockstep.fault.FaultText.subject;
 import static dev.lockstep.fault.FaultText.subjectList;
 import static dev.lockstep.fault.FaultText.window;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +46,8 @@ final class LinkHandlers {
         @Override
         final Injection inject(F fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = cut(fault, injector.cluster());
-            return injector.enforce(new LinkRule.Block(links), "its links carried no message or were already cut")
+            return injector.enforce(
+                            new LinkRule.Block(links), fault, "its links carried no message or were already cut")
                     .unless(links.isEmpty(), "it cuts no link: " + whyNoLink());
         }
     }
@@ -244,6 +247,7 @@ final class LinkHandlers {
     }
 
     static final class Degrade extends FaultHandler<LinkFault.Degrade> {
+        private static final String NO_MESSAGE = "its links carried no message";
 
         Degrade() {
             super(LinkFault.Degrade.class);
@@ -261,8 +265,20 @@ final class LinkHandlers {
                     fault.corrupt());
             boolean isNeutral = fault.delay().equals(DurationDistribution.ZERO)
                     && fault.loss() + fault.duplicate() + fault.reorder() + fault.corrupt() == 0;
-            return injector.enforce(rule, "its links carried no message")
-                    .unless(isNeutral, "its delay and all its probabilities are zero");
+            Injection impairments = injector.enforce(rule, fault, NO_MESSAGE);
+            BitRate rate = fault.bandwidth();
+            if (rate == null) {
+                return impairments.unless(isNeutral, "its delay and all its probabilities are zero");
+            } else if (!injector.network().canExceed(rate)) {
+                return impairments.unless(isNeutral, "its bandwidth is not below network.bandwidth.rate");
+            }
+            Duration lasts = fault.lasts();
+            long nowNanos = injector.host().nowNanos();
+            long endNanos =
+                    lasts == null ? Long.MAX_VALUE : nowNanos + Math.min(lasts.toNanos(), Long.MAX_VALUE - nowNanos);
+            return impairments
+                    .unless(isNeutral, NO_MESSAGE)
+                    .and(injector.enforce(new LinkRule.Limit(rule.links(), rate, endNanos), fault, NO_MESSAGE));
         }
 
         @Override
@@ -300,7 +316,10 @@ final class LinkHandlers {
                     .add("loss ", fault.loss(), 0)
                     .add("duplicate ", fault.duplicate(), 0)
                     .add("reorder ", fault.reorder(), 0)
-                    .add("corrupt ", fault.corrupt(), 0);
+                    .add("corrupt ", fault.corrupt(), 0)
+                    .add(
+                            "bandwidth ",
+                            fault.bandwidth() == null ? null : fault.bandwidth().toString());
         }
     }
 

@@ -1,18 +1,26 @@
 package dev.lockstep.network;
 
 import dev.lockstep.node.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** One activation of a rule, which records whether the rule was applied to any message. */
 @Internal
 public final class ActiveRule {
 
     private final LinkRule rule;
+    private final @Nullable LinkTransport transport;
 
     /** Volatile because, on real threads, senders write it and the fault injection thread reads it. */
     private volatile boolean wasApplied;
 
     public ActiveRule(LinkRule rule) {
+        this(rule, null);
+    }
+
+    /** Creates an activation for one transport, or for both if it is null. */
+    public ActiveRule(LinkRule rule, @Nullable LinkTransport transport) {
         this.rule = rule;
+        this.transport = transport;
     }
 
     /**
@@ -25,6 +33,11 @@ public final class ActiveRule {
 
     LinkRule rule() {
         return rule;
+    }
+
+    @Nullable
+    LinkTransport transport() {
+        return transport;
     }
 
     void markApplied() {

@@ -136,16 +136,14 @@ final class Backpressure {
                     }
                 }
                 nextGate = 0;
-                Buffered oldest = buffer.remove();
-                oldest.releasedNanos = nowNanos;
-                wire.transmit(oldest);
+                wire.transmit(buffer.remove().releasedAt(nowNanos));
             }
             streams.remove(key(from, to), this);
         }
     }
 
     /** A message that counts as sent when it leaves the buffer. */
-    private static final class Buffered implements Postponed {
+    static final class Buffered implements Postponed {
         private final Postponed original;
         private final @Nullable Message message;
         private long releasedNanos;
@@ -153,6 +151,11 @@ final class Backpressure {
         Buffered(Postponed original, @Nullable Message message) {
             this.original = original;
             this.message = message;
+        }
+
+        Buffered releasedAt(long nowNanos) {
+            releasedNanos = nowNanos;
+            return this;
         }
 
         @Override

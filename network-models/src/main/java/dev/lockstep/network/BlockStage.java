@@ -7,7 +7,7 @@ final class BlockStage implements LinkStage {
 
     private final LinkCount blocked;
 
-    /** Consulted only for a dropped message, to find the rule that counts as applied. */
+    /** Consulted only on a blocked link, to find a rule for the message's transport. */
     private final RuleIndex<ActiveRule> active;
 
     BlockStage(int nodes) {
@@ -29,9 +29,10 @@ final class BlockStage implements LinkStage {
 
     @Override
     public void pass(Flight flight) {
-        if (blocked.contains(flight.from(), flight.to())) {
+        int position = blocked.contains(flight.from(), flight.to()) ? active.first(flight) : RuleIndex.NONE;
+        if (position != RuleIndex.NONE) {
             flight.drop(DropReason.PARTITION);
-            active.get(active.first(flight)).markApplied();
+            active.get(position).markApplied();
         }
     }
 }

@@ -25,6 +25,7 @@ final class Flight {
     private boolean duplicated;
     private long copyDelayNanos;
     private double lossProbability;
+    private LinkTransport transport = LinkTransport.STREAM;
     private @Nullable Message partitioned;
     private long partitionedNanos;
     private RoundSchedule.@Nullable Partition partition;
@@ -59,6 +60,15 @@ final class Flight {
 
     int to() {
         return to;
+    }
+
+    /** Returns the transport by which rules select. Packets and retransmissions keep the default, a stream. */
+    LinkTransport transport() {
+        return transport;
+    }
+
+    void setTransport(LinkTransport transport) {
+        this.transport = transport;
     }
 
     int sizeBytes() {

@@ -77,6 +77,10 @@ final class InOrderTransport implements Transport {
                 : PairTable.HELD;
     }
 
+    RateLimits limits() {
+        return pipeline.limits();
+    }
+
     /** Takes over a message that {@link #pass} has held. */
     void recover(Postponed message, Flight passed) {
         recoveryOf(passed.from(), passed.to()).add(message, passed);

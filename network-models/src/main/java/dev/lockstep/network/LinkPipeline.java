@@ -12,16 +12,24 @@ final class LinkPipeline {
     private final LinkStage[] stages;
     private final DegradationsStage degradations;
     private final @Nullable DownstreamQueues queues;
+    private final RateLimits limits;
 
     LinkPipeline(
             BlockStage blocks,
             List<LinkStage> stages,
             DegradationsStage degradations,
-            @Nullable DownstreamQueues queues) {
+            @Nullable DownstreamQueues queues,
+            RateLimits limits) {
+        this.limits = limits;
         this.queues = queues;
         this.blocks = blocks;
         this.stages = stages.toArray(LinkStage[]::new);
         this.degradations = degradations;
+    }
+
+    /** Returns the limits by which a sender must pace the data that it has held back. */
+    RateLimits limits() {
+        return limits;
     }
 
     /** Passes a message of a stream through the stages until one drops it. */

@@ -1,9 +1,11 @@
 package dev.lockstep.network;
 
 import dev.lockstep.byzantine.RoundSchedule;
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.node.Internal;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The effect of an active fault on a set of links. */
@@ -14,6 +16,18 @@ public sealed interface LinkRule {
 
     /** Drops all messages, with the reason {@link dev.lockstep.host.DropReason#PARTITION}. */
     record Block(LinkSet links) implements LinkRule {}
+
+    /**
+     * Limits the rate at which each NIC sends on the links.
+     *
+     * @param endNanos when the rule ends, unless it is removed earlier
+     */
+    @Internal
+    record Limit(LinkSet links, BitRate rate, long endNanos) implements LinkRule {
+
+        /** The longest time for which data still waits after the rule is removed early. */
+        public static final Duration RELEASE_DELAY = Duration.ofMillis(100);
+    }
 
     /**
      * Drops or delays selected messages before they enter their link. An in-order link therefore does not retransmit

@@ -46,6 +46,13 @@ final class LossRecovery {
      */
     private boolean isTimedOut;
 
+    private RateLimits.@Nullable Pacer pacer;
+
+    /** When the retransmissions that a bandwidth limit has interrupted resume, and the acknowledgement that they follow. */
+    private long pacedUntilNanos;
+
+    private long pacedAck;
+
     /**
      * Starts loss recovery.
      *
@@ -170,6 +177,9 @@ final class LossRecovery {
     private void handleAck(long sequenceNumber, long nowNanos) {
         isTimedOut = false;
         for (int left = missing.size(); left > 0; left--) {
+            if (missing.element().sequenceNumber < sequenceNumber && awaitsLimit(sequenceNumber, nowNanos)) {
+                return;
+            }
             Segment segment = missing.remove();
             if (segment.sequenceNumber < sequenceNumber) {
                 send(segment, nowNanos);
@@ -177,6 +187,26 @@ final class LossRecovery {
                 missing.add(segment);
             }
         }
+    }
+
+    /** Returns whether a bandwidth limit delays the next retransmission. If so, the acknowledgement is handled again later. */
+    private boolean awaitsLimit(long sequenceNumber, long nowNanos) {
+        RateLimits limits = pipeline.limits();
+        if (limits.isEmpty()) {
+            return false;
+        }
+        if (pacer == null) {
+            pacer = limits.newPacer(from, to, LinkTransport.STREAM);
+        }
+        Postponed next = missing.element().message;
+        long bytes = next.sizeBytes() + limits.headerBytes();
+        long readyNanos = pacer.acquire(bytes, bytes, nowNanos);
+        pacedAck = Math.max(pacedAck, sequenceNumber);
+        if (readyNanos > nowNanos && pacedUntilNanos <= nowNanos) {
+            pacedUntilNanos = readyNanos;
+            next.act(readyNanos, () -> handleAck(pacedAck, readyNanos));
+        }
+        return readyNanos > nowNanos;
     }
 
     private void scheduleTimeout() {
@@ -190,7 +220,8 @@ final class LossRecovery {
      */
     private long timeoutNanos() {
         long lastAckNanos = lastArrivalNanos == PairTable.NONE ? 0 : lastArrivalNanos + ackDelayNanos;
-        return Math.max(inOrder.element().sentNanos, lastAckNanos) + timing.timeoutNanos(from, to, timeouts);
+        return Math.max(inOrder.element().sentNanos, Math.max(lastAckNanos, pacedUntilNanos))
+                + timing.timeoutNanos(from, to, timeouts);
     }
 
     private void handleTimeout(long nowNanos) {

@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The network that a {@link NetworkConfig} describes, for one run.
  *
- * <p>A message queues at the sender's NIC and then passes through these stages: blocking rules, random loss, burst
+ * <p>A message waits for any bandwidth fault, queues at the sender's NIC and then passes through these stages: blocking rules, random loss, burst
  * loss, corruption, propagation delay, jitter, reordering, duplication and degradation rules. It then queues
  * at the link between the two regions and at the receiver's NIC. Its outcome is decided at
  * send time, so a fault that starts while it is in flight does not affect it. In-order links retransmit lost messages,
@@ -67,6 +68,8 @@ public final class ModeledNetwork implements Network {
     private final ProbeNetwork probes;
     private final List<ActiveRule> added = new ArrayList<>();
     private final MessageFilters filters;
+    private final RateLimits limits;
+    private final long nicBitsPerSecond;
 
     private final List<Lane> lanes = new ArrayList<>();
     private final int firstClient;
@@ -74,6 +77,11 @@ public final class ModeledNetwork implements Network {
 
     /** Whether message types are inspected. Only runs that filter or record by type pay this cost. */
     private boolean readsTypes;
+
+    /** Whether any rule has selected a transport or limited a rate. Only then are messages classified. */
+    private boolean readsTransports;
+
+    private TransportUse transportUse;
 
     /**
      * Creates a network with no active rules.
@@ -103,6 +111,10 @@ public final class ModeledNetwork implements Network {
         this.blocks = new BlockStage(cluster.size());
         this.degradations = new DegradationsStage(config, cluster.size());
         this.filters = new MessageFilters(cluster.size());
+        this.limits = new RateLimits(cluster, bandwidth);
+        this.nicBitsPerSecond =
+                bandwidth == null ? Long.MAX_VALUE : bandwidth.rate().bitsPerSecond();
+        this.transportUse = new TransportUse(config.ordering(), null, () -> true);
         LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
         this.regionLinks = RegionLinks.of(config.topology(), cluster);
         this.downstream = nics == null && regionLinks == null
@@ -112,7 +124,8 @@ public final class ModeledNetwork implements Network {
                         RuntimeFeature.INBOUND_BANDWIDTH.isIn(revision) ? nics : null,
                         bandwidth == null ? Bandwidth.defaults() : bandwidth,
                         cluster);
-        LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations, downstream);
+        LinkPipeline pipeline =
+                new LinkPipeline(blocks, stages(config, delays, seed), degradations, downstream, limits);
         RetransmissionTiming timing = new RetransmissionTiming(delays, config.retransmission());
         this.datagrams = new DatagramTransport(pipeline);
         this.congestionControl = Objects.requireNonNullElse(config.congestionControl(), CongestionControl.NONE);
@@ -273,6 +286,29 @@ public final class ModeledNetwork implements Network {
                 .sum();
     }
 
+    /** Sets the transports of the protocol, before the run begins. */
+    @Internal
+    public void setTransportUse(TransportUse use) {
+        transportUse = use;
+    }
+
+    @Internal
+    public TransportUse transportUse() {
+        return transportUse;
+    }
+
+    /** Returns whether a NIC can send faster than this. */
+    @Internal
+    public boolean canExceed(BitRate rate) {
+        return nicBitsPerSecond > rate.bitsPerSecond();
+    }
+
+    /** Returns when a bandwidth fault last delayed a node's messages noticeably, or 0. Any thread may call this for a past time. */
+    @Internal
+    public long lastThrottledNanos(int node, long nowNanos) {
+        return limits.lastCongestedNanos(node, nowNanos);
+    }
+
     /** Activates a rule. The same rule can be active more than once. */
     public void add(LinkRule rule) {
         ActiveRule active = new ActiveRule(rule);
@@ -294,11 +330,14 @@ public final class ModeledNetwork implements Network {
     @Internal
     public void activate(ActiveRule active) {
         probes.activate(active);
+        readsTransports |= active.transport() != null || active.rule() instanceof LinkRule.Limit;
         if (active.rule() instanceof LinkRule.Degradation degradation) {
             degradations.add(degradation, active);
         } else if (active.rule() instanceof LinkRule.Filter filter) {
             recordTypes();
             filters.add(filter, active);
+        } else if (active.rule() instanceof LinkRule.Limit limit) {
+            limits.add(limit, active);
         } else {
             blocks.add(active);
         }
@@ -312,6 +351,8 @@ public final class ModeledNetwork implements Network {
             degradations.remove(active);
         } else if (active.rule() instanceof LinkRule.Filter filter) {
             filters.remove(filter, active);
+        } else if (active.rule() instanceof LinkRule.Limit) {
+            limits.remove(active);
         } else {
             blocks.remove(active);
         }
@@ -383,6 +424,7 @@ public final class ModeledNetwork implements Network {
         private final TypeNames types = new TypeNames();
         private final @Nullable Backpressure backpressure =
                 hasBackpressure && downstream != null ? new Backpressure(nics, downstream, this::send) : null;
+        private final Shaper shaper = new Shaper(limits, this::enqueue);
         private @Nullable Flight flight;
         private long[] clientMessages = {};
 
@@ -399,6 +441,19 @@ public final class ModeledNetwork implements Network {
                 }
                 clientMessages[interval]++;
             }
+            if (!readsTransports || !isShaped(transmission)) {
+                enqueue(transmission);
+            }
+        }
+
+        private boolean isShaped(Transmission transmission) {
+            Message message = transmission.message();
+            boolean pacesItself =
+                    isReliable && congestionControl != CongestionControl.NONE && !(message instanceof SocketMessage);
+            return !pacesItself && shaper.holds(transmission, transportUse.of(message), 0);
+        }
+
+        private void enqueue(Transmission transmission) {
             if (backpressure == null
                     || transmission.message() instanceof DatagramMessage
                     || !backpressure.buffers(transmission)) {
@@ -413,6 +468,9 @@ public final class ModeledNetwork implements Network {
                 flight = current;
             }
             current.begin(transmission);
+            if (readsTransports) {
+                current.setTransport(transportUse.of(transmission.message()));
+            }
             if (nics != null && transmission.message() instanceof DatagramMessage) {
                 nics.passDatagram(current);
             } else if (nics != null) {
@@ -456,6 +514,7 @@ public final class ModeledNetwork implements Network {
 
         @Override
         public void disconnect(int node) {
+            shaper.disconnect(node);
             transport.disconnect(node);
             if (sockets != null) {
                 sockets.disconnect(node);
@@ -468,6 +527,7 @@ public final class ModeledNetwork implements Network {
         @Override
         public boolean reset(int node, int peer) {
             boolean hadBuffers = backpressure != null && backpressure.close(node, peer, DropReason.LOSS);
+            hadBuffers |= shaper.reset(node, peer);
             return transport.reset(node, peer) || hadBuffers;
         }
     }

@@ -32,10 +32,12 @@ public final class ProbeNetwork {
         this.nics = nics;
         this.pipeline = pipeline;
         this.seed = Mix.mix(seed, PURPOSE);
+        flight.setTransport(LinkTransport.DATAGRAM);
     }
 
     void activate(ActiveRule rule) {
-        if (!(rule.rule() instanceof LinkRule.Filter)) {
+        if (!(rule.rule() instanceof LinkRule.Filter || rule.rule() instanceof LinkRule.Limit)
+                && rule.transport() != LinkTransport.STREAM) {
             rules.add(rule);
         }
     }

@@ -22,7 +22,16 @@ final class RuleIndex<T> {
     private final List<Block<T>> blocks = new ArrayList<>();
     private final Map<ActiveRule, Slot<T>> slots = new LinkedHashMap<>();
 
-    private record Slot<T>(Block<T> block, int bit, LinkSet links, T value) {}
+    private record Slot<T>(
+            Block<T> block,
+            int bit,
+            LinkSet links,
+            @Nullable LinkTransport only,
+            T value) {
+        boolean covers(int from, int to, LinkTransport transport) {
+            return links.contains(from, to) && (only == null || only == transport);
+        }
+    }
 
     RuleIndex(int nodes) {
         this.nodes = nodes;
@@ -32,7 +41,7 @@ final class RuleIndex<T> {
         if (blocks.isEmpty() || blocks.get(blocks.size() - 1).slots.size() == Long.SIZE) {
             blocks.add(new Block<>(nodes));
         }
-        slots.put(rule, blocks.get(blocks.size() - 1).add(rule.rule().links(), value));
+        slots.put(rule, blocks.get(blocks.size() - 1).add(rule.rule().links(), rule.transport(), value));
     }
 
     /** Removes a rule, and returns whether it was active. */
@@ -56,14 +65,16 @@ final class RuleIndex<T> {
 
     /** Returns the position of the next younger rule that covers the message's link, or {@link #NONE}. */
     int next(Flight flight, int position) {
-        int from = flight.from();
-        int to = flight.to();
+        return next(flight.from(), flight.to(), flight.transport(), position);
+    }
+
+    int next(int from, int to, LinkTransport transport, int position) {
         long younger = -1L << ((position + 1) % Long.SIZE);
         for (int index = (position + 1) / Long.SIZE; index < blocks.size(); index++) {
             Block<T> block = blocks.get(index);
             for (long left = block.candidates(from, to) & younger; left != 0; left &= left - 1) {
                 int bit = Long.numberOfTrailingZeros(left);
-                if (block.slot(bit).links.contains(from, to)) {
+                if (block.slot(bit).covers(from, to, transport)) {
                     return index * Long.SIZE + bit;
                 }
             }
@@ -94,8 +105,8 @@ final class RuleIndex<T> {
             covering = new long[nodes];
         }
 
-        Slot<T> add(LinkSet links, T value) {
-            Slot<T> slot = new Slot<>(this, slots.size(), links, value);
+        Slot<T> add(LinkSet links, @Nullable LinkTransport only, T value) {
+            Slot<T> slot = new Slot<>(this, slots.size(), links, only, value);
             slots.add(slot);
             active |= 1L << slot.bit;
             mark(sending, links.senders(), slot.bit);

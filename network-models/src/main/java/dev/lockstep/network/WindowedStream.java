@@ -50,6 +50,7 @@ final class WindowedStream {
     private long lastDeliveryNanos = -1;
     private long wakeNanos = NEVER;
     private boolean isClosed;
+    private RateLimits.@Nullable Pacer pacer;
 
     /** A message, with the time at which it has passed the NIC and the delay that faults add to its type. */
     private record Waiting(Postponed message, long readyNanos, long extraDelayNanos) {}
@@ -86,7 +87,10 @@ final class WindowedStream {
         if (waiting.isEmpty() && inFlight == 0) {
             window.resume(nowNanos - lastSentNanos, timeoutNanos);
         }
-        if (waiting.isEmpty() && message.sizeBytes() <= PACKET_BYTES && maySend(readyNanos, nowNanos)) {
+        if (waiting.isEmpty()
+                && message.sizeBytes() <= PACKET_BYTES
+                && maySend(readyNanos, nowNanos)
+                && limitedPacer(nowNanos) == null) {
             sendAlone(message, started);
             return true;
         }
@@ -139,14 +143,46 @@ final class WindowedStream {
     private void sendWaiting(long nowNanos) {
         while (!waiting.isEmpty() && maySend(nextReadyNanos(), nowNanos)) {
             long readyNanos = nextReadyNanos();
-            if (nowNanos - readyNanos > 2 * ackDelayNanos) {
+            if (nowNanos - readyNanos > 2 * ackDelayNanos && (pacer == null || !pacer.isWaiting())) {
                 // a longer gap is an outage of the link, not a limit of the window
                 shared.waits.add(from, Math.max(lastSentNanos, nowNanos - timeoutNanos), nowNanos);
+            }
+            if (awaitsLimit(nowNanos)) {
+                return;
             }
             long atNanos = Math.max(nowNanos, readyNanos);
             sendNextPacket(nowNanos, atNanos);
         }
         scheduleWake();
+    }
+
+    /** Returns the pacer of this stream, or null if no bandwidth limit applies to it. */
+    private RateLimits.@Nullable Pacer limitedPacer(long nowNanos) {
+        if (pacer == null && !link.limits().isEmpty()) {
+            pacer = link.limits().newPacer(from, to, LinkTransport.STREAM);
+        }
+        return pacer != null && (pacer.isWaiting() || pacer.slowest(nowNanos) != null) ? pacer : null;
+    }
+
+    /** Returns whether a bandwidth limit delays the next packet, and if so schedules another attempt. */
+    private boolean awaitsLimit(long nowNanos) {
+        RateLimits.Pacer limited = limitedPacer(nowNanos);
+        if (limited == null) {
+            return false;
+        }
+        long bytes = -offset;
+        for (Waiting next : waiting) {
+            bytes += next.message.sizeBytes();
+            if (bytes >= PACKET_BYTES) {
+                break;
+            }
+        }
+        long wireBytes = Math.min(bytes, PACKET_BYTES) + link.limits().headerBytes();
+        long readyNanos = limited.acquire(wireBytes, wireBytes, nowNanos);
+        if (readyNanos > nowNanos) {
+            wakeAt(readyNanos);
+        }
+        return readyNanos > nowNanos;
     }
 
     /** Returns when the bytes of the next packet have passed the NIC. */

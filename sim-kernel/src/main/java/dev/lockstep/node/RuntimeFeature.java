@@ -88,6 +88,8 @@ public enum RuntimeFeature {
     SWIM_TRANSPORTS(6),
     /** A row of a trace stands for as many operations as its {@code op_count} says. */
     TRACE_REPEATS(6),
+    /** Generated link faults may limit bandwidth, or apply to one transport. */
+    GENERATED_LINK_LIMITS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

@@ -90,7 +90,7 @@ public final class FaultHarm implements Observer {
     /** Returns whether a fault is no worse for the other nodes than the absence of those that it names. */
     static boolean isConfinedToItsNodes(Fault fault) {
         FaultType type = FaultType.of(fault);
-        return type == FaultType.ISOLATE
+        return (type == FaultType.ISOLATE && !FaultType.sparesATransport(fault))
                 || (type.scope() == FaultType.Scope.NODE
                         && type != FaultType.OVERLOAD
                         && !FaultType.mayLoseSyncedData(fault));

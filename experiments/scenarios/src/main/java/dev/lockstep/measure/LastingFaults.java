@@ -123,7 +123,7 @@ final class LastingFaults {
         BitSet senders = namedOrAll(ends.from());
         BitSet receivers = namedOrAll(ends.to());
         // links that drop selected messages still carry the others
-        boolean isSevered = cutsAll && isPermanent;
+        boolean isSevered = cutsAll && isPermanent && !FaultType.sparesATransport(fault);
         int[] all = receivers.stream().toArray();
         int[] replicas = receivers.get(0, group.replicas()).stream().toArray();
         for (int from : senders.stream().toArray()) {

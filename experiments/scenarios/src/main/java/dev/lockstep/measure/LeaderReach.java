@@ -67,7 +67,7 @@ final class LeaderReach {
             return false;
         }
         return switch (FaultType.of(fault).nodeState()) {
-            case UP -> cut(event.index(), fault);
+            case UP -> !FaultType.sparesStreams(fault) && cut(event.index(), fault);
             case FAILING, UNRESPONSIVE -> suspend(event.index(), fault);
             case DOWN -> true;
         };

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,9 @@ public final class Watchdog implements Invariant {
 
     /** Why the check was waived, or null. */
     private @Nullable String waiver;
+
+    private LongUnaryOperator lastThrottled = nowNanos -> 0;
+    private long throttledNanos;
 
     /** Creates the check for a protocol that needs no quorum or does not declare its size. */
     public Watchdog(Cluster cluster, Duration timeout) {
@@ -113,6 +117,12 @@ public final class Watchdog implements Invariant {
     @Internal
     public void waive(String reason) {
         waiver = reason;
+    }
+
+    /** Restarts the timeout whenever a bandwidth fault delays the group. The function maps a time to the last such delay before it. */
+    @Internal
+    public void excuseThrottling(LongUnaryOperator lastThrottledNanos) {
+        lastThrottled = lastThrottledNanos;
     }
 
     /** Reads a group's operations from the metrics, which must receive each event just before this check, on its thread. */
@@ -310,12 +320,20 @@ public final class Watchdog implements Invariant {
             return;
         }
         applyRule(timeNanos);
-        if (totalInFlight > 0 && isReachable) {
+        if (totalInFlight > 0 && isReachable && !wasThrottled(timeNanos)) {
             throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + totalInFlight
                             + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
                     .rule("stalled")
                     .nodes(waitingClients());
         }
+    }
+
+    /** Returns whether a bandwidth fault has delayed the group within the timeout. */
+    private boolean wasThrottled(long timeNanos) {
+        if (timeNanos - throttledNanos > timeoutNanos) {
+            throttledNanos = lastThrottled.applyAsLong(timeNanos);
+        }
+        return timeNanos - throttledNanos <= timeoutNanos;
     }
 
     private int[] waitingClients() {

@@ -77,6 +77,7 @@ final class ObservedFaults {
 
     private static boolean isSlightDelay(Fault fault) {
         return fault instanceof LinkFault.Degrade degrade
+                && degrade.bandwidth() == null
                 && degrade.loss() + degrade.corrupt() == 0
                 && degrade.delay() instanceof DurationDistribution.Constant delay
                 && delay.value().compareTo(SLIGHT_DELAY) <= 0;

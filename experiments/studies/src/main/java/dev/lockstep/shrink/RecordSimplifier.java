@@ -139,7 +139,7 @@ final class RecordSimplifier {
         } else if (part instanceof Integer number) {
             return new Complexity(known, 0, number);
         } else if (part instanceof Enum<?> constant) {
-            return new Complexity(constant.ordinal(), 0, 0);
+            return new Complexity(constant.ordinal() + (plain == null ? 1L : 0L), 0, 0);
         } else if (part instanceof List<?> list) {
             return new Complexity(list.size(), 0, 0);
         } else if (part instanceof Record inner && plain instanceof Record innerPlain) {

@@ -56,7 +56,8 @@ final class ProbeAudit {
             changeHealth(event instanceof SwimEvent.Refuted ? 1 : 0);
         }
         if (isMember && target != NO_TARGET) {
-            if (message instanceof Ack ack && ack.prober() == effects.id() && ack.probe() == probe) {
+            if ((message instanceof Ack ack && ack.prober() == effects.id() && ack.probe() == probe)
+                    || (message instanceof SwimMessage.TcpAck fallback && fallback.probe() == probe)) {
                 target = NO_TARGET;
                 changeHealth(-1);
                 checkNot(isIndirect && effects.isSet(SwimTimer.FALLBACK_RETRANSMIT), "an ack ends the fallback ping");

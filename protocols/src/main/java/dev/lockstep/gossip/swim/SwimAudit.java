@@ -137,7 +137,9 @@ final class SwimAudit extends NodeAudit<SwimNode> {
             checkEqual(effects.count(Sync.class), connects ? 1 : 0, "a push-pull request follows its handshake");
             isConnecting &= !connects;
         } else if (message instanceof TcpPing) {
-            check(effects.hasSent(from, Ack.class), "a fallback ping is acknowledged");
+            check(
+                    effects.hasSent(from, SwimMessage.TcpAck.class) || effects.hasSent(from, Ack.class),
+                    "a fallback ping is acknowledged");
         } else if (message instanceof Sync sync) {
             check(effects.hasSent(from, Sync.class) == sync.asks(), "only a state sync request has a response");
             check(sync.asks() || !isExchangeOpen, "a response ends a push-pull exchange");

@@ -146,7 +146,7 @@ sealed interface SwimMessage extends Message {
         }
     }
 
-    /** The fallback ping. Neither it nor its {@link Ack} carries updates. */
+    /** The fallback ping. Neither it nor its {@link TcpAck} carries updates. */
     record TcpPing(long probe) implements SwimMessage {
 
         @Override
@@ -157,6 +157,19 @@ sealed interface SwimMessage extends Message {
         @Override
         public long contentHash() {
             return ContentHash.of("tcp-ping").add(probe).value();
+        }
+    }
+
+    /** The response to a fallback ping, on its connection. */
+    record TcpAck(long probe) implements SwimMessage {
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public long contentHash() {
+            return ContentHash.of("tcp-ack").add(probe).value();
         }
     }
 

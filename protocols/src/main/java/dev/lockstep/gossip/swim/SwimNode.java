@@ -15,6 +15,7 @@ import dev.lockstep.gossip.swim.SwimMessage.Sync;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Shutdown;
@@ -191,7 +192,13 @@ final class SwimNode implements Node {
             prober.fallback().receive(context, from, synAck);
             pushPull.exchange().receive(context, from, synAck);
         } else if (message instanceof SwimMessage.TcpPing ping) {
-            context.send(from, new Ack(from, ping.probe(), News.NONE));
+            context.send(
+                    from,
+                    RuntimeFeature.SWIM_TRANSPORTS.isIn(context)
+                            ? new SwimMessage.TcpAck(ping.probe())
+                            : new Ack(from, ping.probe(), News.NONE));
+        } else if (message instanceof SwimMessage.TcpAck ack) {
+            prober.ack(context, ack.probe());
         } else if (message instanceof Sync sync) {
             if (awaitsInitialSync && !sync.asks()) {
                 awaitsInitialSync = false;

@@ -7,6 +7,7 @@ import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -14,6 +15,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.MixedTransports;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
@@ -28,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The SWIM protocol. Replicas are members, and clients submit joins, leaves and user events. */
-public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol, SlowRecovery {
+public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol, SlowRecovery, MixedTransports {
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public SwimProtocol() {}
@@ -87,6 +89,17 @@ public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol,
     @Override
     public boolean mayRecoverSlowly(Record options) {
         return ((SwimOptions) options).reconnectInterval().isZero();
+    }
+
+    /** As in memberlist, only probes and gossip are datagrams. */
+    @Internal
+    @Override
+    public boolean isStream(Message message) {
+        return !(message instanceof SwimMessage.Ping
+                || message instanceof SwimMessage.Ack
+                || message instanceof SwimMessage.PingRequest
+                || message instanceof SwimMessage.Nack
+                || message instanceof SwimMessage.Tidings);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.QuorumConnectivity;
+import dev.lockstep.network.LinkRule;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.faults.FaultEnds;
@@ -131,9 +132,7 @@ public final class FaultTimes {
         TreeMap<Duration, Duration> ending = new TreeMap<>();
         for (Fault fault : faults) {
             Duration end = ends.of(fault);
-            Duration longest = withInjected(fault)
-                    .map(each -> longest(FaultType.handler(each).delay(each)))
-                    .reduce(Duration.ZERO, Duration::plus);
+            Duration longest = withInjected(fault).map(FaultTimes::longestDelay).reduce(Duration.ZERO, Duration::plus);
             if (end != null && !longest.isZero()) {
                 beginning.merge(fault.at(), longest, Duration::plus);
                 ending.merge(end, longest, Duration::plus);
@@ -155,6 +154,11 @@ public final class FaultTimes {
     /** Returns a fault and all faults that it may inject. */
     static Stream<Fault> withInjected(Fault fault) {
         return Stream.concat(Stream.of(fault), FaultType.handler(fault).mayInject(fault).stream());
+    }
+
+    private static Duration longestDelay(Fault fault) {
+        Duration delay = longest(FaultType.handler(fault).delay(fault));
+        return FaultType.limitsBandwidth(fault) ? delay.plus(LinkRule.Limit.RELEASE_DELAY) : delay;
     }
 
     /** Returns the maximum of a delay, or an extreme quantile if it is unbounded. */
@@ -202,7 +206,7 @@ public final class FaultTimes {
     /** Returns why there is no quorum while all of these faults are active, or null. */
     private static @Nullable String whyNoQuorum(List<Fault> faults, Cluster cluster, Quorum quorum) {
         QuorumConnectivity connectivity = new QuorumConnectivity(cluster);
-        faults.forEach(connectivity::begin);
+        faults.stream().filter(fault -> !FaultType.sparesATransport(fault)).forEach(connectivity::begin);
         return connectivity.whyNoQuorum(quorum);
     }
 

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,7 @@ final class ProgressCheck implements ProgressLimits {
         boolean mayThrottle = ThrottleGuard.isNeeded(scenario);
         return groups.perGroup(group -> {
             Watchdog check = watchdogOf(group);
+            check.excuseThrottling(nowNanos -> lastThrottledNanos(group, nowNanos));
             watchdogs.add(check);
             // a starved client is reported at the end, with the period for which it has already consulted overload()
             return saturation.guard(
@@ -106,6 +108,13 @@ final class ProgressCheck implements ProgressLimits {
                     watchdog,
                     violation -> violation.facts().occurredNanos() == null);
         });
+    }
+
+    private long lastThrottledNanos(int group, long nowNanos) {
+        return IntStream.range(0, groups.one().size())
+                .mapToLong(node -> run.network().lastThrottledNanos(groups.inRun(group, node), nowNanos))
+                .max()
+                .orElse(0);
     }
 
     /** Returns the check of each group. */

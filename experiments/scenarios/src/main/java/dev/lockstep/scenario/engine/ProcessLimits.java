@@ -50,8 +50,11 @@ final class ProcessLimits {
     }
 
     private static String advice(Fault fault, boolean isListed) {
-        if (altersMessages(fault)) {
-            return ". Of degrade, only the delay is supported";
+        if (FaultType.sparesATransport(fault)) {
+            return ". Their proxies carry only TCP, so omit transport";
+        } else if (altersMessages(fault)) {
+            return ". Of degrade, only the delay is supported"
+                    + (FaultType.limitsBandwidth(fault) ? ", not bandwidth" : "");
         } else if (FaultType.of(fault) != FaultType.CRASH || FaultType.mayLoseSyncedData(fault)) {
             return "";
         }
@@ -85,13 +88,16 @@ final class ProcessLimits {
     private static boolean isSupported(Fault fault) {
         return FaultPlan.of(fault)
                 .flattened()
-                .allMatch(part -> FaultType.of(part).runsOn(FaultType.HostKind.PROCESSES) && !altersMessages(part));
+                .allMatch(part -> FaultType.of(part).runsOn(FaultType.HostKind.PROCESSES)
+                        && !altersMessages(part)
+                        && !FaultType.sparesATransport(part));
     }
 
     /** The proxies forward byte streams, which they can only delay. */
     private static boolean altersMessages(Fault fault) {
         return fault instanceof LinkFault.Degrade links
-                && links.loss() + links.duplicate() + links.reorder() + links.corrupt() > 0;
+                && (links.loss() + links.duplicate() + links.reorder() + links.corrupt() > 0
+                        || links.bandwidth() != null);
     }
 
     private static void reject(boolean isSet, String field) {

@@ -38,6 +38,7 @@ import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.scenario.results.ResultCollector;
 import dev.lockstep.scenario.results.RunMeasurements;
 import dev.lockstep.scenario.results.UnappliedOverrides;
+import dev.lockstep.scenario.syntax.FaultTransports;
 import dev.lockstep.workload.Administrator;
 import dev.lockstep.workload.ManualOperations;
 import dev.lockstep.workload.TraceRepeats;
@@ -148,6 +149,7 @@ final class RunComponents implements CheckedRun {
         this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
         this.network = new ModeledNetwork(
                 scenario.network(), cluster, seed, ClientSites.of(scenario), scenario.effectiveRevision());
+        network.setTransportUse(FaultTransports.of(scenario));
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
         this.measurements = new RunMeasurements(this, measureFrom, loadEnd());

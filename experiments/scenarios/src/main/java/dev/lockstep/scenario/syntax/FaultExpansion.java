@@ -186,6 +186,7 @@ public final class FaultExpansion {
             SetExpansion.validate(scenario, plan, targets.roles(), behaviours);
             plan.requireGroups(scenario.groups());
             FaultTypeNames.require(scenario.protocol(), plan.faults());
+            FaultTransports.require(scenario, plan.faults());
             ScenarioValidation.checkFaultTimes(plan.faults(), scenario.duration());
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()).replaceFirst("^faults\\[\\d+]", path), e);

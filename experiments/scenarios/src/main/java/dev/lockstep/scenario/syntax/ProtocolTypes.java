@@ -7,6 +7,7 @@ import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.QuorumRpc;
@@ -67,6 +68,7 @@ public final class ProtocolTypes {
             Pattern.compile("dev/lockstep/(bft|byzantine|fault|hosting|node|protocol|replication|threads)/.*");
 
     private final boolean isComplete;
+    private final boolean mayHaveSockets;
     private final List<ClassFile> ownMessages;
 
     /** Whether an application may emit events, whose names are arbitrary. */
@@ -88,6 +90,9 @@ public final class ProtocolTypes {
         ProtocolCode code = new ProtocolCode(protocol);
         loader = protocol.getClassLoader();
         isComplete = code.isComplete();
+        mayHaveSockets = !isComplete
+                || ExternalSystem.class.isAssignableFrom(protocol)
+                || code.subtypes(SocketMessage.class).stream().anyMatch(file -> !file.isAbstract());
         hasApplication = ExternalSystem.class.isAssignableFrom(protocol)
                 || code.classes().stream().anyMatch(file -> APPLICATION_CLASSES.contains(file.name()));
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
@@ -190,6 +195,11 @@ public final class ProtocolTypes {
         } catch (ClassNotFoundException | LinkageError absent) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether the protocol can reach the sockets of guests. Only a run shows whether it opens any. */
+    boolean mayHaveSockets() {
+        return mayHaveSockets;
     }
 
     /** Returns whether a fault may name this type. */

@@ -63,6 +63,7 @@ public final class ScenarioValidation {
         scenario.faults().requireGroups(scenario.groups());
         FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
+        FaultTransports.require(scenario, scenario.faults().faults());
         checkHealthIsKnown(scenario, deployment);
         checkRoundsAreVisible(scenario, deployment);
         checkRandomFaults(scenario, deployment);

@@ -15,9 +15,11 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.MixedTransports;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -55,6 +57,8 @@ public final class FaultCatalog {
 
     private final double toleratedDrift;
     private final boolean hasDatagrams;
+    private final boolean limitsLinks;
+    private final boolean hasBothTransports;
     private final boolean usesSockets;
     private final boolean hasThreads;
     private final List<NodeTarget> replicas;
@@ -113,6 +117,8 @@ public final class FaultCatalog {
         this.behaviours = new Behaviours(scenario.deployment().behaviours());
         this.toleratedDrift = ClockDrift.tolerated(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
+        this.limitsLinks = RuntimeFeature.GENERATED_LINK_LIMITS.isIn(scenario.effectiveRevision());
+        this.hasBothTransports = limitsLinks && hasDatagrams && deployment.protocol() instanceof MixedTransports;
         this.usesSockets = usesSockets;
         this.replicas = IsolationGenerator.nodes(0, cluster.replicas());
         List<NodeTarget> targets = Optional.of(allowed.targetsAmong(replicas))
@@ -209,6 +215,7 @@ public final class FaultCatalog {
         return Stream.of(FaultType.values())
                 .filter(allowed::allows)
                 .flatMap(type -> variants(type).stream())
+                .map(variant -> hasBothTransports ? LinkVariants.sometimesOnOneTransport(variant) : variant)
                 .map(variant -> variant.aimedAt(variant.targets().stream()
                         .filter(target -> isAllowed(variant, target))
                         .toList()))
@@ -325,7 +332,7 @@ public final class FaultCatalog {
                 List.of(row.one(
                         "", FREQUENT, machines, slot -> new LinkFault.Isolate(slot.node(), slot.at(), slot.lasts())));
             case ONE_WAY -> LinkVariants.oneWay(row, links());
-            case DEGRADE -> LinkVariants.degradations(row, machines, hasDatagrams);
+            case DEGRADE -> LinkVariants.degradations(row, machines, hasDatagrams, limitsLinks);
             case DROP_MESSAGES ->
                 when(
                         hasDatagrams,

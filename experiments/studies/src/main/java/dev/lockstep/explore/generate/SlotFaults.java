@@ -1,5 +1,6 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.explore.generate.FaultVariant.Slot;
@@ -23,6 +24,7 @@ final class SlotFaults {
 
     private static final double HALF = 0.5;
     private static final int MAX_LOOP_CRASHES = 16;
+    private static final int SMALL_MESSAGE_BITS = 1_000;
 
     private SlotFaults() {}
 
@@ -130,7 +132,14 @@ final class SlotFaults {
         return new LinkFault.Partition(slot.at(), slot.lasts(), List.of(List.copyOf(side), rest));
     }
 
-    static Fault degrade(Slot slot, DurationDistribution delay, double loss, double duplicate) {
+    /** Limits links to a rate at which a small message takes a noticeable part of a timeout. */
+    static Fault bandwidthLimit(Slot slot) {
+        double seconds = Math.max(1, slot.timeouts("per message", 0.02, 1).toNanos()) / 1e9;
+        return degrade(slot, DurationDistribution.ZERO, 0, 0)
+                .withBandwidth(new BitRate((long) Math.ceil(SMALL_MESSAGE_BITS / seconds)));
+    }
+
+    static LinkFault.Degrade degrade(Slot slot, DurationDistribution delay, double loss, double duplicate) {
         return new LinkFault.Degrade(
                 slot.at(), slot.lasts(), end(slot, true), end(slot, false), delay, loss, duplicate, 0, 0);
     }
