@@ -59,7 +59,9 @@ class NoFalseAlarmTest {
         MINORITY_CRASHED("faults=[{crash: {node: 0, at: 3s}}]"),
         QUORUM_LOST("faults=[{crash: {node: 0, at: 3s}}, {crash: {node: 1, at: 3s}}, {crash: {node: 2, at: 3s}}]"),
         CLIENT_ISOLATED("faults=[{isolate: {node: 5, at: 3s}}]"),
-        TOO_SHORT_FOR_AN_ELECTION("duration=100ms", "workload={openLoop: {rate: 200, start: 0s}}");
+        TOO_SHORT_FOR_AN_ELECTION("duration=100ms", "workload={openLoop: {rate: 200, start: 0s}}"),
+        THROTTLED("faults=[{degrade: {at: 3s, lasts: 5s, bandwidth: 2kbps}}]"),
+        THROTTLED_FOR_EVER("faults=[{degrade: {at: 3s, bandwidth: 200bps}}]");
 
         private final ImmutableList<String> settings;
 

@@ -76,6 +76,7 @@ final class LawScenarios {
                 "overload: {count: 4, cpuFactor: " + factor + ", diskFactor: " + factor,
                 "memoryPressure: {" + node + ", collection: 60s",
                 "diskHang: {" + node,
+                "degrade: {from: 0, bandwidth: 100bps",
                 "pause: {" + node,
                 "stall: {" + node);
     }

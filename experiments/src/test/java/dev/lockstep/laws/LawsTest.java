@@ -11,6 +11,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.stored.EveryFieldScenarios;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,6 +120,26 @@ class LawsTest {
                         .isPositive()
                         .isLessThanOrEqualTo(utilization);
                 assertThat(utilization).as("%s, seed %d", bottleneck, seed).isGreaterThan(0.4);
+            }
+        }
+    }
+
+    @Test
+    void noSenderExceedsTheBandwidthOfAFault() {
+        for (String network : List.of(
+                "loss: 0.02",
+                "ordering: DATAGRAM",
+                "congestionControl: CUBIC, loss: 0.02",
+                "bandwidth: {rate: 1Mbps}")) {
+            for (long seed : seeds(2, 10)) {
+                Scenario scenario = LawScenarios.lightlyLoaded(
+                        "crash: {node: 1, at: 7s, lasts: 1s}, degrade: {at: 5s, lasts: 5s, bandwidth: 40kbps", seed);
+                check(
+                        network,
+                        ScenarioTree.of(scenario)
+                                .with(List.of("network={" + network + "}"))
+                                .bind(),
+                        seed);
             }
         }
     }

@@ -1,6 +1,12 @@
 package dev.lockstep.laws;
 
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.MachineTargets;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.laws.ObservedRun.Transit;
 import dev.lockstep.measure.KindLatency;
 import dev.lockstep.measure.LatencySummary;
@@ -36,6 +42,9 @@ final class RunLaws {
     static List<String> violations(ObservedRun run) {
         RunLaws laws = new RunLaws(run);
         laws.nicsKeepTheirRate();
+        run.events(FaultEvent.Began.class)
+                .filter(began -> FaultType.limitsBandwidth(began.content().fault()))
+                .forEach(laws::sendersKeepTheRateOf);
         run.byRegionLink()
                 .forEach((link, crossed) -> laws.requireFeasible(link + " keeps its rate", crossed, link::wireNanos));
         laws.nothingIsFasterThanItsPath();
@@ -62,6 +71,33 @@ final class RunLaws {
                     .values()
                     .forEach(received -> requireFeasible("a NIC receives within its rate", received, run::wireNanos));
         }
+    }
+
+    /** Applies to the messages that were both sent and received during a bandwidth fault on all transports. */
+    private void sendersKeepTheRateOf(ObservedRun.Event<FaultEvent.Began> began) {
+        long endNanos = run.events(FaultEvent.Ended.class)
+                .filter(ended -> ended.content().index() == began.content().index())
+                .mapToLong(ObservedRun.Event::nanos)
+                .findFirst()
+                .orElse(run.endNanos);
+        for (Fault part : MachineTargets.expand(began.content().fault(), run.cluster)) {
+            if (part instanceof LinkFault.Degrade fault && fault.bandwidth() != null && fault.transport() == null) {
+                double nanosPerByte = 8e9 / fault.bandwidth().bitsPerSecond();
+                for (List<Transit> sent : run.byNic(Transit::from).values()) {
+                    List<Transit> limited = sent.stream()
+                            .filter(transit -> transit.sentNanos() > began.nanos() && transit.arrivedNanos() < endNanos)
+                            .filter(transit ->
+                                    includes(fault.from(), transit.from()) && includes(fault.to(), transit.to()))
+                            .toList();
+                    requireFeasible(
+                            "a sender keeps the rate of a fault", limited, transit -> transit.bytes() * nanosPerByte);
+                }
+            }
+        }
+    }
+
+    private static boolean includes(List<NodeTarget> side, int node) {
+        return side.isEmpty() || side.contains(NodeTarget.node(node));
     }
 
     /**

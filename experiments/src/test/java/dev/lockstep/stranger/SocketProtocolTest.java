@@ -90,6 +90,23 @@ class SocketProtocolTest {
         assertThat(nodesThatLog("complete", scenario)).hasSize(3 * groups).doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ordering: DATAGRAM | loss: 1, transport: udp | 3",
+                "ordering: DATAGRAM | loss: 1, transport: tcp | 0",
+                "ordering: IN_ORDER | bandwidth: 1bps | 0",
+                "ordering: IN_ORDER | bandwidth: 1bps, lasts: 5s | 3",
+                "congestionControl: CUBIC | bandwidth: 100kbps | 3"
+            })
+    void socketsAreStreamsOnAnyLink(String network, String fault, int completed) {
+        Scenario scenario =
+                Scenario.fromYaml(yaml(3, "network: {" + network + "}\nfaults: [degrade: {at: 0s, " + fault + "}]"));
+
+        assertThat(nodesThatLog("complete", scenario)).hasSize(completed);
+    }
+
     private static List<Integer> nodesThatLog(String text, Scenario scenario) {
         List<Integer> nodes = new ArrayList<>();
 
@@ -114,6 +131,9 @@ class SocketProtocolTest {
                 "2 | isolate: {node: 1, at: 0s, lasts: 2s} | 3",
                 "1 | degrade: {at: 0s, lasts: 2s, duplicate: 1} | 8",
                 "1 | degrade: {at: 0s, lasts: 2s, corrupt: 1} | 0",
+                "1 | isolate: {node: 1, at: 0s, lasts: 2s, transport: udp} | 1",
+                "2 | isolate: {node: 1, at: 0s, lasts: 2s, transport: tcp} | 4",
+                "1 | degrade: {at: 0s, from: 1, bandwidth: 1bps} | 1",
                 "1 | dropMessages: {type: UdpMulticast, to: 2, at: 0s, lasts: 2s} | 1"
             })
     void faultsApplyToEachCopyOfADatagramEvenOnInOrderLinks(int groups, String fault, int expected) {

@@ -164,6 +164,17 @@ swim:
   protocol: swim
   options: {initialMembers: 3, suspicion: false, lifeguard: {dynamicSuspicion: false, buddies: false}, gossip: {interval: 200ms}, extensions: {userEvents: {enabled: true}}}
   administration: [{at: 1s, action: {join: {node: 3, contact: 0}}}, {at: 3s, action: {leave: {node: 1}}}]
+transports:
+  protocol: swim
+  network: {ordering: DATAGRAM}
+  options: {extensions: {tcpFallback: true, userEvents: {enabled: true}}}
+  faults:
+    - partition: {at: 1s, lasts: 1s, groups: [[0], [1, 2]], transport: DATAGRAM}
+    - isolate: {node: 1, at: 2s, lasts: 1s, transport: STREAM}
+    - oneWay: {at: 3s, lasts: 1s, from: [0], transport: DATAGRAM}
+    - degrade: {at: 2s, lasts: 1s, bandwidth: 20kbps, transport: DATAGRAM}
+    - dropMessages: {type: Ack, at: 3s, lasts: 1s, transport: DATAGRAM}
+    - delayMessages: {type: TcpPing, at: 3s, lasts: 1s, delay: 5ms, transport: STREAM}
 rumor: {protocol: rumor, logicalProcesses: 2}
 anti-entropy: {protocol: anti-entropy}
 gossip: {protocol: gossip}

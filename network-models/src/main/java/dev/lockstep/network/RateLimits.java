@@ -122,6 +122,12 @@ final class RateLimits {
             return Math.min(Math.min(turnEndNanos, limit.endNanos()), nowNanos + SLOT_NANOS);
         }
 
+        /** Forfeits the time that was reserved for data that the flow has dropped. */
+        void limitCredit(long backlogBytes) {
+            creditBytes = Math.min(creditBytes, backlogBytes);
+            turnBytes = Math.min(turnBytes, backlogBytes - creditBytes);
+        }
+
         boolean isWaiting() {
             return awaited != null;
         }

@@ -163,6 +163,7 @@ final class Shaper {
                 free(newest);
                 newest.message.drop(reason);
             }
+            pacer.limitCredit(backlogBytes);
             return loses;
         }
 

@@ -29,6 +29,8 @@ class ProcessLimitsTest {
                 "trigger: {when: SEND, inject: [kill: {node: self}]} | support only",
                 "rollingRestart: {at: 1s, downtime: 1s, gap: 1s, healthTimeout: 2s, graceful: false} | support only",
                 "degrade: {at: 1s, loss: 0.1} | only the delay",
+                "degrade: {at: 1s, bandwidth: 1Mbps} | not bandwidth",
+                "isolate: {node: 1, at: 1s, transport: tcp} | omit transport",
                 "crash: {node: 1, at: 1s} | --crash-as-kill"
             })
     void rejectsOtherFaultsWithAdvice(String fault, String advice) {
