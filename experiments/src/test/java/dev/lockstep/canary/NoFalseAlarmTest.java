@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,6 +155,25 @@ class NoFalseAlarmTest {
         assertThat(Commands.run(server).text())
                 .containsPattern("no final read, but the congestion window")
                 .doesNotContain("violation of");
+    }
+
+    /** A value takes each of two clients 1.6 s, so each begins at most 13. Copies of queued segments would leave room for few. */
+    @Test
+    void aServerBehindABandwidthLimitUsesItsRate() throws IOException {
+        for (String control : List.of("NONE", "CUBIC")) {
+            Subject server = subject(EntryPoint.WHOLE_SERVER, "canary", Environment.THROTTLED, 2)
+                    .asWholeServer()
+                    .with(
+                            "network={topology: {mesh: {delay: 20ms}}, congestionControl: " + control + "}",
+                            "workload={closedLoop: {outstanding: 1, start: 2s, operations: {keys: {count: 2}, readShare: 0, valueSize: 60kB}}}",
+                            "faults=[{degrade: {at: 0s, from: [2, 3], bandwidth: 300kbps}}]",
+                            "options.client.timeout=10s",
+                            "duration=22s");
+            RunResult result = Runner.run(server.scenario(), 1);
+
+            Verdicts.assertPassed(result);
+            assertThat(result.operations().succeeded()).as(control).isBetween(22L, 26L);
+        }
     }
 
     private Subject serverBehindWindows(String rate, String valueSize) throws IOException {
