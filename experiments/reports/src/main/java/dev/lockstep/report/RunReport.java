@@ -285,7 +285,7 @@ public final class RunReport {
     private static TextTable faultImpacts(RunResult result) {
         TextTable table =
                 new TextTable().text("after a fault began").figures("longest outage, s", "throughput recovery, s");
-        List<FaultImpact> impacts = result.faultImpacts();
+        List<FaultImpact> impacts = FaultRows.ofImpacts(result.faultImpacts());
         List<FaultImpact> worst = impacts.size() <= Timeline.MAX_FAULTS
                 ? impacts
                 : impacts.stream()

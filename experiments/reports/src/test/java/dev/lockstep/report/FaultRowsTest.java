@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,5 +18,15 @@ class FaultRowsTest {
         assertThat(FaultRows.of(windows))
                 .map(FaultWindow::fault)
                 .containsExactly("crash [0..6] at 1s", "crash node 7 at 1s");
+    }
+
+    @Test
+    void onlyEqualImpactsShareARow() {
+        List<FaultImpact> impacts = IntStream.range(0, 6)
+                .mapToObj(node -> new FaultImpact("pause node " + node, node < 5 ? 1 : 2, null, false, false))
+                .toList();
+        assertThat(FaultRows.ofImpacts(impacts))
+                .map(FaultImpact::fault)
+                .containsExactly("pause [0..4]", "pause node 5");
     }
 }
