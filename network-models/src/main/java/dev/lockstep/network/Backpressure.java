@@ -5,6 +5,7 @@ import dev.lockstep.host.Network;
 import dev.lockstep.host.Postponed;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Connections;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class Backpressure {
 
     private final @Nullable NicQueues nics;
     private final DownstreamQueues downstream;
+    private final Connections connections;
     private final Network wire;
 
     /** The streams that have buffered messages, by {@link #key}. */
@@ -32,9 +34,10 @@ final class Backpressure {
      *
      * @param wire transmits the messages that leave a buffer
      */
-    Backpressure(@Nullable NicQueues nics, DownstreamQueues downstream, Network wire) {
+    Backpressure(@Nullable NicQueues nics, DownstreamQueues downstream, Connections connections, Network wire) {
         this.nics = nics;
         this.downstream = downstream;
+        this.connections = connections;
         this.wire = wire;
     }
 
@@ -43,7 +46,7 @@ final class Backpressure {
         int from = transmission.from();
         int to = transmission.to();
         long nowNanos = transmission.sentNanos();
-        Stream stream = streams.isEmpty() ? null : streams.get(key(from, to));
+        Stream stream = streams.isEmpty() ? null : streams.get(key(transmission));
         if (stream == null && isOpen(from, to, nowNanos)) {
             return false;
         }
@@ -55,7 +58,7 @@ final class Backpressure {
         Buffered buffered = new Buffered(postponed, message);
         if (stream == null) {
             stream = new Stream(buffered);
-            streams.put(key(from, to), stream);
+            streams.put(stream.key, stream);
             stream.resume(nowNanos);
         } else {
             stream.buffer.add(buffered);
@@ -74,7 +77,7 @@ final class Backpressure {
                         || (stream.to == node && (peer < 0 || stream.from == peer)))
                 .toList();
         for (Stream stream : closed) {
-            streams.remove(key(stream.from, stream.to));
+            streams.remove(stream.key);
             stream.buffer.forEach(message -> message.drop(stream.to == node ? inboundReason : DropReason.LOSS));
             stream.buffer.clear();
         }
@@ -100,13 +103,15 @@ final class Backpressure {
         return link == null ? null : link.gate();
     }
 
-    private static long key(int from, int to) {
-        return (long) from << 32 | to;
+    private long key(Transmission transmission) {
+        long pair = (long) transmission.from() << 32 | transmission.to();
+        return pair * connections.count() + connections.indexOf(transmission.message());
     }
 
-    /** The buffered messages from one node to another. */
+    /** The buffered messages of one connection from one node to another. */
     final class Stream {
         private final Postponed scheduler;
+        private final long key;
         private final int from;
         private final int to;
         private final Queue<Buffered> buffer = new ArrayDeque<>();
@@ -116,6 +121,7 @@ final class Backpressure {
 
         private Stream(Buffered first) {
             this.scheduler = first;
+            this.key = key(first);
             this.from = first.from();
             this.to = first.to();
             buffer.add(first);
@@ -138,7 +144,7 @@ final class Backpressure {
                 nextGate = 0;
                 wire.transmit(buffer.remove().releasedAt(nowNanos));
             }
-            streams.remove(key(from, to), this);
+            streams.remove(key, this);
         }
     }
 

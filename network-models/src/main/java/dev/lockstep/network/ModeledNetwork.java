@@ -13,6 +13,7 @@ import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Connections;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class ModeledNetwork implements Network {
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
+    private final Connections connections;
     private final Transport datagrams;
     private final CongestionControl congestionControl;
     private final @Nullable WindowWaits windows;
@@ -92,7 +94,7 @@ public final class ModeledNetwork implements Network {
      * @throws IllegalArgumentException if the topology names an unknown region or an unreadable file
      */
     public ModeledNetwork(NetworkConfig config, Cluster cluster, long seed) {
-        this(config, cluster, seed, client -> client % cluster.replicas(), RuntimeRevision.LATEST);
+        this(config, cluster, seed, client -> client % cluster.replicas(), RuntimeRevision.LATEST, Connections.SINGLE);
     }
 
     /**
@@ -103,7 +105,13 @@ public final class ModeledNetwork implements Network {
      */
     @Internal
     public ModeledNetwork(
-            NetworkConfig config, Cluster cluster, long seed, IntUnaryOperator siteOfClient, int revision) {
+            NetworkConfig config,
+            Cluster cluster,
+            long seed,
+            IntUnaryOperator siteOfClient,
+            int revision,
+            Connections connections) {
+        this.connections = connections;
         this.firstClient = cluster.replicas();
         Bandwidth bandwidth = config.bandwidth();
         this.hasBackpressure = config.ordering() == LinkOrdering.IN_ORDER && RuntimeFeature.BACKPRESSURE.isIn(revision);
@@ -418,12 +426,13 @@ public final class ModeledNetwork implements Network {
 
     /** Holds all state that changes per message, except the NICs and region links, each of which a single lane uses. */
     private final class Lane implements Network {
-        private final Transport transport = transports.get();
+        private final Transport transport = ParallelTransports.of(connections, transports);
         private final @Nullable Transport sockets =
                 congestionControl == CongestionControl.NONE ? null : socketTransports.get();
         private final TypeNames types = new TypeNames();
-        private final @Nullable Backpressure backpressure =
-                hasBackpressure && downstream != null ? new Backpressure(nics, downstream, this::send) : null;
+        private final @Nullable Backpressure backpressure = hasBackpressure && downstream != null
+                ? new Backpressure(nics, downstream, connections, this::send)
+                : null;
         private final Shaper shaper = new Shaper(limits, this::enqueue);
         private @Nullable Flight flight;
         private long[] clientMessages = {};

@@ -13,6 +13,7 @@ import dev.lockstep.raft.ClientMessage.RequestAccepted;
 import dev.lockstep.raft.RaftMessage.NotMember;
 import dev.lockstep.raft.RaftMessage.Proposal;
 import dev.lockstep.raft.ServerMessage.AppendEntries;
+import dev.lockstep.raft.ServerMessage.Heartbeat;
 import dev.lockstep.raft.ServerMessage.ReadIndex;
 import dev.lockstep.raft.ServerMessage.ReadIndexRequest;
 import dev.lockstep.raft.ServerMessage.RequestPreVote;
@@ -158,7 +159,7 @@ final class Forwarding {
     }
 
     private void trackMembership(NodeContext context, int from, Message message) {
-        if (message instanceof AppendEntries || server.role() instanceof Role.Leader) {
+        if (message instanceof AppendEntries || message instanceof Heartbeat || server.role() instanceof Role.Leader) {
             isRemoved = false;
         } else if (message instanceof NotMember) {
             isRemoved = true;

@@ -45,6 +45,8 @@ final class Progress {
     private final InFlight inFlight = new InFlight();
     private State state = State.REPLICATE;
     private long nextIndex;
+    /** Like matchIndex, but a rejection resets it, because the follower may have lost its log. */
+    private long acknowledgedIndex;
     /** Responses to rounds before this one are stale. */
     private long validRound;
     /**
@@ -89,6 +91,20 @@ final class Progress {
     /** Returns nextIndex (Figure 2). */
     long nextIndex() {
         return nextIndex;
+    }
+
+    long acknowledgedIndex() {
+        return acknowledgedIndex;
+    }
+
+    /** Returns whether the follower has yet to acknowledge entries, a probe or a snapshot. */
+    boolean awaitsAcknowledgement() {
+        return state != State.REPLICATE || acknowledgedIndex < nextIndex - 1;
+    }
+
+    /** Returns whether a heartbeat was sent since the last response. */
+    boolean awaitsHeartbeatResponse() {
+        return missedHeartbeats > 0;
     }
 
     /** Returns the snapshot transfer in progress, or null. */
@@ -158,6 +174,7 @@ final class Progress {
         recordResponse();
         nextIndex = Math.max(nextIndex, matchIndex + 1);
         maxInflight = (int) Math.min(Integer.MAX_VALUE, (long) maxInflight + inFlight.freeUpTo(matchIndex));
+        acknowledgedIndex = Math.max(acknowledgedIndex, matchIndex);
         checkBelow(matchIndex, nextIndex, "acknowledged entries are not sent again");
         if (state == State.PROBE && isCurrent(round)) {
             state = State.REPLICATE;
@@ -176,6 +193,7 @@ final class Progress {
         validRound = nextRound;
         inFlight.clear();
         maxInflight = 1;
+        acknowledgedIndex = 0;
         probeSent = false;
         if (state == State.REPLICATE) {
             state = State.PROBE;

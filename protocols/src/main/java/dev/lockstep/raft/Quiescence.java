@@ -3,6 +3,7 @@ package dev.lockstep.raft;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.byzantine.ForwardingContext;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.FailureDetection;
@@ -309,7 +310,7 @@ final class Quiescence {
         public void send(int to, Message message) {
             host().send(
                             to,
-                            message instanceof AppendEntries heartbeat
+                            Envelope.open(message) instanceof AppendEntries heartbeat
                                             && heartbeat.entries().isEmpty()
                                     ? new Quiesce(heartbeat)
                                     : message);

@@ -21,6 +21,7 @@ import dev.lockstep.raft.Role.Follower;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.raft.ServerMessage.Appended;
+import dev.lockstep.raft.ServerMessage.Heartbeat;
 import dev.lockstep.raft.ServerMessage.InstallSnapshot;
 import dev.lockstep.raft.ServerMessage.PreVote;
 import dev.lockstep.raft.ServerMessage.Probe;
@@ -272,6 +273,8 @@ final class RaftNode implements Node {
     private void onServerMessage(NodeContext context, int from, ServerMessage message) {
         if (message instanceof AppendEntries entries) {
             appendReceiver.onAppendEntries(context, from, entries);
+        } else if (message instanceof Heartbeat heartbeat) {
+            appendReceiver.onAppendEntries(context, from, heartbeat.value());
         } else if (message instanceof InstallSnapshot chunk) {
             snapshotReceiver.onInstallSnapshot(context, from, chunk);
         } else if (message instanceof RequestVote request) {

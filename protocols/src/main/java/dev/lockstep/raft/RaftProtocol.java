@@ -11,6 +11,7 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.AttachedClients;
 import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Connections;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LivenessRule;
@@ -67,6 +68,7 @@ public final class RaftProtocol
         implements Protocol<RaftOptions>,
                 BuiltInStore<RaftOptions>,
                 AttachedClients,
+                Connections.Provider,
                 SizedProtocol,
                 SingleRequestBound {
 
@@ -123,6 +125,17 @@ public final class RaftProtocol
             throw new IllegalArgumentException("options.witnesses=" + ofReplica.witnesses()
                     + " must be the same on all servers; set it in the scenario's own options");
         }
+        boolean isSeparate = ofReplica.replication().separateConnections();
+        if (isSeparate != options.replication().separateConnections()) {
+            throw new IllegalArgumentException("options.replication.separateConnections=" + isSeparate
+                    + " must be the same on all servers; set it in the scenario's own options");
+        }
+    }
+
+    @Internal
+    @Override
+    public Connections connections(Record options) {
+        return ((RaftOptions) options).replication().separateConnections() ? PeerConnection.ALL : Connections.SINGLE;
     }
 
     @Override

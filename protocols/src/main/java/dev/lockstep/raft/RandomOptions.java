@@ -104,7 +104,8 @@ final class RandomOptions {
                 draw.oneOf("silent", List.of(0, 1, 3)),
                 draw.happens("parallel", HALF),
                 draw.mostly("pipeline messages", base.replication().pipelineMessages(), List.of(1, 3)),
-                base.replication().exitOnLostLog());
+                base.replication().exitOnLostLog(),
+                base.replication().separateConnections());
     }
 
     private SnapshotOptions snapshots() {

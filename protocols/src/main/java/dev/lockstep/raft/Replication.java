@@ -11,6 +11,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.raft.ServerMessage.Appended;
+import dev.lockstep.raft.ServerMessage.Heartbeat;
 import dev.lockstep.raft.ServerMessage.Rejected;
 import dev.lockstep.statemachine.Command;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ import java.util.List;
  * <p>Entries that arrive during a sync or within the batch delay form a batch. The leader releases a batch to its disk
  * and to the followers in parallel (dissertation 10.2.1), or to its disk first. Sending is pipelined (10.2.2), and each
  * follower's {@link Progress} provides the flow control.
+ *
+ * <p>On a connection of its own, a {@link Heartbeat} cannot reveal that entries or chunks were lost. As in etcd, the
+ * response of a follower that lags therefore triggers an empty message behind them.
  */
 final class Replication {
 
@@ -30,6 +34,7 @@ final class Replication {
     private final SnapshotSender snapshots;
     private final long heartbeatNanos;
     private final boolean leases;
+    private final boolean separatesHeartbeats;
     // Whether other messages replace heartbeats. If they do, a follower may receive nothing for almost two intervals.
     private final boolean skipsHeartbeats;
 
@@ -48,6 +53,7 @@ final class Replication {
         this.options = server.options.replication();
         this.batchDelayNanos = options.batchDelay().toNanos();
         this.leases = server.options.reads().mode() == ReadMode.LEASE;
+        this.separatesHeartbeats = options.separateConnections();
         this.skipsHeartbeats = !server.options.tickTimers()
                 && 2 * heartbeatNanos < server.options.electionTimeoutMin().toNanos();
     }
@@ -138,9 +144,9 @@ final class Replication {
         leader.committedAtHeartbeat = server.commitIndex;
         for (int follower : leader.receivers) {
             Progress progress = leader.progress[follower];
-            if (progress.isHeartbeatDue() || !leader.recentActive.get(follower)) {
+            if (separatesHeartbeats || progress.isHeartbeatDue() || !leader.recentActive.get(follower)) {
                 progress.heartbeat(options.silentHeartbeats());
-                send(context, leader, follower);
+                sendHeartbeat(context, leader, follower);
             }
             progress.startInterval();
         }
@@ -175,6 +181,7 @@ final class Replication {
                 || !leader.progress[follower].isSinceFirstRound(reply.round())) {
             return;
         }
+        boolean probes = separatesHeartbeats && leader.progress[follower].awaitsHeartbeatResponse();
         // A follower can be ahead of its leader only if the leader lost its disk and won the same term again.
         long matchIndex = Math.min(reply.matchIndex(), server.log.lastIndex());
         leader.matchIndexes.raise(follower, matchIndex);
@@ -187,6 +194,8 @@ final class Replication {
             do {
                 send(context, leader, follower);
             } while (hasMoreFor(leader, follower));
+        } else if (probes && leader.progress[follower].awaitsAcknowledgement()) {
+            sendTo(context, leader, follower);
         }
         if (!server.isVoter(server.id)) {
             sendToWitnesses(context, leader);
@@ -213,11 +222,11 @@ final class Replication {
         }
     }
 
-    /** Starts a new round and sends each follower a message, possibly empty. */
+    /** Starts a new round and sends each follower a heartbeat. */
     void sendToAll(NodeContext context, Leader leader) {
         leader.nextRound();
         for (int follower : leader.receivers) {
-            send(context, leader, follower);
+            sendHeartbeat(context, leader, follower);
         }
     }
 
@@ -370,6 +379,23 @@ final class Replication {
                 : Math.min(leader.releasedIndex, server.log.durableIndex());
     }
 
+    /** On a shared connection, a follower's next message serves as its heartbeat. */
+    private void sendHeartbeat(NodeContext context, Leader leader, int follower) {
+        if (!separatesHeartbeats) {
+            send(context, leader, follower);
+            return;
+        }
+        long acknowledged = leader.progress[follower].acknowledgedIndex();
+        // The term of a compacted entry is unknown, but all logs match at index 0.
+        AppendEntries empty = acknowledged < server.log.baseIndex()
+                ? new AppendEntries(server.term(), server.id, 0, 0, LogSlice.EMPTY, server.commitIndex, leader.round)
+                : build(leader, acknowledged, LogSlice.EMPTY);
+        context.send(follower, new Heartbeat(empty));
+        if (server.adaptive != null) {
+            server.adaptive.onSent(context, follower);
+        }
+    }
+
     /**
      * Sends a follower its next message. Followers that need the same entries in the same round share one message
      * object.
@@ -416,7 +442,7 @@ final class Replication {
         if (skipsHeartbeats) {
             progress.skipNextHeartbeat();
         }
-        if (server.adaptive != null) {
+        if (server.adaptive != null && !separatesHeartbeats) {
             server.adaptive.onSent(context, follower);
         }
     }

@@ -21,6 +21,8 @@ import java.time.Duration;
  * @param pipelineMessages the same limit as {@code pipelineEntries}, in messages with entries; 0 means no limit
  * @param exitOnLostLog whether a member exits, instead of catching up, if it returns with an empty disk or without
  *     committed entries that it has acknowledged to the current leader
+ * @param separateConnections whether entries, snapshots and all other messages use three connections, as in etcd.
+ *     Heartbeats then neither wait behind entries nor keep their congestion window open
  */
 public record ReplicationOptions(
         Duration batchDelay,
@@ -31,7 +33,8 @@ public record ReplicationOptions(
         int silentHeartbeats,
         boolean parallelDiskWrite,
         int pipelineMessages,
-        boolean exitOnLostLog) {
+        boolean exitOnLostLog,
+        boolean separateConnections) {
 
     /** The default options, which follow production systems. */
     public static final ReplicationOptions DEFAULTS = new ReplicationOptions(
@@ -92,6 +95,7 @@ public record ReplicationOptions(
                 silentHeartbeats,
                 parallelDiskWrite,
                 0,
+                false,
                 false);
     }
 
@@ -106,7 +110,8 @@ public record ReplicationOptions(
                 silentHeartbeats,
                 parallelDiskWrite,
                 pipelineMessages,
-                exitOnLostLog);
+                exitOnLostLog,
+                separateConnections);
     }
 
     /** Returns a copy with the given limits on the entries and bytes in flight to each follower. */
@@ -120,7 +125,8 @@ public record ReplicationOptions(
                 silentHeartbeats,
                 parallelDiskWrite,
                 pipelineMessages,
-                exitOnLostLog);
+                exitOnLostLog,
+                separateConnections);
     }
 
     /** Returns a copy with the given {@link #silentHeartbeats}. */
@@ -134,7 +140,8 @@ public record ReplicationOptions(
                 heartbeats,
                 parallelDiskWrite,
                 pipelineMessages,
-                exitOnLostLog);
+                exitOnLostLog,
+                separateConnections);
     }
 
     /** Returns a copy with {@link #parallelDiskWrite} enabled or disabled. */
@@ -148,7 +155,8 @@ public record ReplicationOptions(
                 silentHeartbeats,
                 parallel,
                 pipelineMessages,
-                exitOnLostLog);
+                exitOnLostLog,
+                separateConnections);
     }
 
     private static void requireAtLeastOne(String name, int value) {

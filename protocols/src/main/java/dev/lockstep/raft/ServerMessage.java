@@ -1,6 +1,7 @@
 package dev.lockstep.raft;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Internal;
 import dev.lockstep.random.Mix;
 import org.jspecify.annotations.Nullable;
@@ -244,6 +245,29 @@ public sealed interface ServerMessage extends RaftMessage {
         @Override
         public long contentHash() {
             return Mix.mix(Mix.mix(Mix.mix(Mix.mix(KIND, term), lastIndex), offset), round);
+        }
+    }
+
+    /**
+     * A heartbeat that may overtake entries, sent only with {@link ReplicationOptions#separateConnections}. It follows an
+     * entry that the receiver has acknowledged, so it passes the consistency check unless the receiver has lost data.
+     */
+    @Internal
+    record Heartbeat(AppendEntries value) implements ServerMessage, Envelope {
+
+        @Override
+        public long term() {
+            return value.term();
+        }
+
+        @Override
+        public int sizeBytes() {
+            return value.sizeBytes();
+        }
+
+        @Override
+        public long contentHash() {
+            return value.contentHash();
         }
     }
 

@@ -154,6 +154,9 @@ final class EtcdPreset implements Preset {
         if (RuntimeFeature.ETCD_CONGESTION_CONTROL.isIn(revision)) {
             fields.withObjectProperty("network").put("congestionControl", "CUBIC");
         }
+        if (RuntimeFeature.ETCD_CONNECTIONS.isIn(revision)) {
+            options.withObjectProperty("replication").put("separateConnections", true);
+        }
         return fields;
     }
 

@@ -23,9 +23,11 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Connections;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.LiveOptions;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.RoleTimeline;
 import dev.lockstep.scenario.RunPlan;
@@ -148,7 +150,12 @@ final class RunComponents implements CheckedRun {
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
         this.network = new ModeledNetwork(
-                scenario.network(), cluster, seed, ClientSites.of(scenario), scenario.effectiveRevision());
+                scenario.network(),
+                cluster,
+                seed,
+                ClientSites.of(scenario),
+                scenario.effectiveRevision(),
+                Connections.of(Protocols.named(scenario.protocol()), scenario.options()));
         network.setTransportUse(FaultTransports.of(scenario));
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
