@@ -3,6 +3,7 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Postponed;
+import dev.lockstep.node.Message;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ final class FakeTransmission implements Postponed {
     private int damaged;
     private @Nullable DropReason dropped;
     private final @Nullable FakeTime time;
+    private @Nullable Message message;
 
     FakeTransmission(long seed, int from, int to, long sentNanos, int sizeBytes) {
         this(seed, from, to, sentNanos, sizeBytes, null);
@@ -43,6 +45,16 @@ final class FakeTransmission implements Postponed {
         FakeTransmission transmission = new FakeTransmission(7, from, to, sentNanos, sizeBytes);
         network.transmit(transmission);
         return transmission;
+    }
+
+    FakeTransmission carrying(Message content) {
+        message = content;
+        return this;
+    }
+
+    @Override
+    public @Nullable Message message() {
+        return message;
     }
 
     List<Long> arrivals() {

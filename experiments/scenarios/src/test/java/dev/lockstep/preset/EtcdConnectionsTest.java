@@ -1,0 +1,93 @@
+package dev.lockstep.preset;
+
+import static dev.lockstep.scenario.Verdicts.assertPassed;
+import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.TrafficByKind;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The etcd presets send entries, snapshots and other messages on separate connections. */
+class EtcdConnectionsTest {
+
+    private static final String SHARED = "replication: {separateConnections: false}";
+    private static final String COMPACTING = "snapshots: {everyEntries: 5, trailingEntries: 0, chunkBytes: 100000}";
+
+    @ParameterizedTest
+    @CsvSource({"5, 1, 100, 110", "6, 1, 200, 400", "6, 2, 200, 400"})
+    void heartbeatsDoNotKeepTheWindowOfTheEntriesOpen(int revision, int groups, double minMillis, double maxMillis) {
+        RunResult result = run(groups, "", "runtimeRevision: " + revision, writes(0.7, "100kB", 28));
+
+        assertPassed(result);
+        assertThat(result.latency().p50Millis()).isBetween(minMillis, maxMillis);
+        assertThat(sent(result, "Rejected")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "network: {loss: 0.02}",
+                "network: {bandwidth: {rate: 8Mbps, queue: 16kB}, congestionControl: NONE}"
+            })
+    void heartbeatsOvertakeEntriesWithoutARejection(String network) {
+        RunResult result = run("", network, writes(10, "200kB", 2));
+
+        assertThat(result.measures().get("highestTerm").intValue()).isEqualTo(1);
+        assertThat(sent(result, "Rejected")).isZero();
+    }
+
+    @Test
+    void aSlowEntryDeposesTheLeaderOnlyOnASharedConnection() {
+        String[] fields = {"network: {loss: 0.02}", writes(1, "500kB", 3)};
+
+        assertThat(run(SHARED, fields).measures().get("highestTerm").intValue()).isGreaterThan(1);
+        assertThat(run("", fields).measures().get("highestTerm").intValue()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", COMPACTING, "quiescence: {enabled: true}", "elections: {adaptive: {enabled: true}}"})
+    void aFollowerGetsTheEntriesThatItMissedWithoutAFurtherWrite(String options) {
+        RunResult result = run(
+                options,
+                writes(5, "50kB", 4),
+                "checks: {synchronousHop: 200ms}",
+                "faults: [{crash: {node: 2, at: 1s, lasts: 5s}}]");
+
+        assertPassedExcept(result, "recovery");
+        assertThat(sent(result, "Rejected")).isBetween(1L, 3L);
+    }
+
+    @Test
+    void allServersMustUseTheSameConnections() {
+        assertThatThrownBy(() -> run("", "overrides: [{nodes: [1], options: {" + SHARED + "}}]"))
+                .hasMessageContaining("replication.separateConnections=false must be the same on all servers");
+    }
+
+    private static String writes(double rate, String size, int seconds) {
+        return "workload: {openLoop: {rate: " + rate + ", stop: " + seconds
+                + "s, operations: {readShare: 0, valueSize: " + size + "}}}";
+    }
+
+    private static RunResult run(String options, String... fields) {
+        return run(1, options, fields);
+    }
+
+    private static RunResult run(int groups, String options, String... fields) {
+        String yaml = "preset: etcd-3.4\nrtt: 100ms\nduration: 90s\n"
+                + "groups: " + groups + "\nnodes: " + 3 * groups + "\nclients: " + groups + "\n"
+                + "options: {initialState: {term: 1, leader: 0}, " + options + "}\n" + String.join("\n", fields);
+        return Runner.run(Scenario.fromYaml(yaml), 1);
+    }
+
+    private static long sent(RunResult result, String type) {
+        TrafficByKind traffic = result.messages().get(type);
+        return traffic == null ? 0 : traffic.messages();
+    }
+}
