@@ -459,7 +459,7 @@ public final class ModeledNetwork implements Network {
             Message message = transmission.message();
             boolean pacesItself =
                     isReliable && congestionControl != CongestionControl.NONE && !(message instanceof SocketMessage);
-            return !pacesItself && shaper.holds(transmission, transportUse.of(message), 0);
+            return !pacesItself && shaper.holds(transmission, transportUse.of(message), connections.indexOf(message));
         }
 
         private void enqueue(Transmission transmission) {

@@ -34,6 +34,8 @@ class EtcdConnectionsTest {
     @ValueSource(
             strings = {
                 "network: {loss: 0.02}",
+                "faults: [{degrade: {at: 0s, from: [0], bandwidth: 1Mbps}}]",
+                "faults: [{degrade: {at: 0s, from: [0], bandwidth: 1Mbps}}]\nnetwork: {congestionControl: NONE}",
                 "network: {bandwidth: {rate: 8Mbps, queue: 16kB}, congestionControl: NONE}"
             })
     void heartbeatsOvertakeEntriesWithoutARejection(String network) {
