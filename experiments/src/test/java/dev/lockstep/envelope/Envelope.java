@@ -2,7 +2,6 @@ package dev.lockstep.envelope;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
-import dev.lockstep.scenario.TrafficByKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,7 +15,9 @@ import picocli.CommandLine.Option;
 @Command(name = "Envelope", mixinStandardHelpOptions = true, showDefaultValues = true)
 public final class Envelope implements Callable<Integer> {
 
-    @Option(names = "--only", description = "A regular expression that selects cells, such as pbft/4/lan/50/crash.")
+    @Option(
+            names = "--only",
+            description = "A regular expression that selects cells, such as pbft/4/lan/plain/50/crash.")
     private Pattern only = Pattern.compile("");
 
     @Option(
@@ -27,6 +28,9 @@ public final class Envelope implements Callable<Integer> {
 
     @Option(names = "--sizes", split = ",", description = "The numbers of replicas.")
     private int[] sizes = {4, 16, 100};
+
+    @Option(names = "--variants", split = ",", description = "The value sizes, bandwidths and clients.")
+    private List<Setup.Variant> variants = new ArrayList<>(List.of(Setup.Variant.values()));
 
     @Option(names = "--loads", split = ",", description = "The offered loads, as fractions of the capacity.")
     private double[] loads = {0.1, 0.5};
@@ -55,9 +59,15 @@ public final class Envelope implements Callable<Integer> {
         List<Boolean> passed = new ArrayList<>();
         for (String system : systems) {
             for (int nodes : sizes) {
-                int factor = slowdown > 0 ? slowdown : Setup.defaultSlowdown(system, nodes);
-                passed.addAll(run(new Setup(system, nodes, false, factor, settings)));
-                passed.addAll(run(new Setup(system, nodes, true, factor, settings)));
+                for (Setup.Variant variant : variants) {
+                    int factor = slowdown > 0
+                            ? slowdown
+                            : variant == Setup.Variant.PLAIN ? Setup.defaultSlowdown(system, nodes) : 1;
+                    if (variant.appliesTo(system)) {
+                        passed.addAll(run(new Setup(system, nodes, false, factor, variant, settings)));
+                        passed.addAll(run(new Setup(system, nodes, true, factor, variant, settings)));
+                    }
+                }
             }
         }
         System.out.println(
@@ -69,7 +79,7 @@ public final class Envelope implements Callable<Integer> {
         Supplier<Double> capacity =
                 Suppliers.memoize(() -> knownCapacity > 0 ? knownCapacity : setup.measureCapacity());
         // Across regions, the next leader may be farther from its quorum, and then commits less.
-        Supplier<Double> afterFailover = setup.hasLeader() && setup.acrossRegions() && knownCapacity == 0
+        Supplier<Double> afterFailover = setup.hasClosedLoopCapacity() && setup.acrossRegions() && knownCapacity == 0
                 ? Suppliers.memoize(() -> Math.min(capacity.get(), setup.peakThroughput(true)))
                 : capacity;
         List<Boolean> passed = new ArrayList<>();
@@ -93,8 +103,10 @@ public final class Envelope implements Callable<Integer> {
             List<Long> perSecond = outcome.result().succeededPerSecond();
             System.out.println(
                     "  per second " + perSecond.stream().skip(Setup.LOAD_START).toList());
-            System.out.println(
-                    "  messages " + Maps.transformValues(outcome.result().messages(), TrafficByKind::messages));
+            System.out.println("  messages "
+                    + Maps.transformValues(
+                            outcome.result().messages(),
+                            traffic -> traffic.messages() + " (" + traffic.bytes() / 1_000_000 + " MB)"));
         }
     }
 }

@@ -59,7 +59,7 @@ class EnvelopeTest {
     @ParameterizedTest
     @CsvSource({"pbft, 6340, CRASH", "raft, 9236, BURST"})
     void withoutFlowControlRetriesSustainTheOverload(String system, double capacity, Kind kind) {
-        Setup setup = new Setup(system, 4, false, 10, List.of("runtimeRevision=4"));
+        Setup setup = new Setup(system, 4, false, 10, List.of("flowControl=false"));
         Outcome outcome = new Incident(setup, capacity, capacity, 0.5, kind).run(1);
 
         assertThat(outcome.recoverySeconds()).isInfinite();

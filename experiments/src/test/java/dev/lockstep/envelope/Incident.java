@@ -1,5 +1,6 @@
 package dev.lockstep.envelope;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -8,6 +9,7 @@ import dev.lockstep.scorecard.ServiceMonitor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * One cell of the envelope: a cluster under open-loop load, and a disturbance from which it must recover.
@@ -21,6 +23,11 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
     private static final Duration DEADLINE = Duration.ofSeconds(1);
     private static final int START = Setup.LOAD_START + 1;
     private static final int FAULT_SECONDS = 5;
+    private static final int NO_QUORUM_SECONDS = 10;
+
+    /** In-order links back off from 200 ms, so their first retransmission after that partition is 2.6 s late. */
+    private static final int SETTLING_SECONDS = 3;
+
     private static final int BURST_SECONDS = 3;
     private static final int BURST_LOAD = 2;
 
@@ -35,7 +42,8 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
         PAUSE,
         ISOLATE,
         WIPE,
-        BURST;
+        BURST,
+        NO_QUORUM;
 
         boolean movesLeader() {
             return this != WIPE && this != BURST;
@@ -59,7 +67,7 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
         public String toString() {
             return String.format(
                     Locale.ROOT,
-                    "%-38s %7.0f op/s  recovery %8.2f s  bound %5.1f s  %s%s%s",
+                    "%-52s %7.0f op/s  recovery %8.2f s  bound %5.1f s  %s%s%s",
                     incident,
                     incident.rate(),
                     recoverySeconds,
@@ -88,7 +96,7 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
     }
 
     double rate() {
-        return Math.rint(load * capacity);
+        return Math.max(1, Math.rint(load * capacity));
     }
 
     /**
@@ -99,8 +107,9 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
         if (kind == Kind.BURST) {
             return BURST_SECONDS + setup.timeoutSeconds() + BURST_SECONDS * (BURST_LOAD - 1) / (1 - load);
         }
-        return (setup.timeoutSeconds() + (setup.failsOver() ? 0 : FAULT_SECONDS))
-                / Math.max(MIN_SPARE, 1 - rate() / drainCapacity);
+        int faultSeconds =
+                kind == Kind.NO_QUORUM ? NO_QUORUM_SECONDS + SETTLING_SECONDS : setup.failsOver() ? 0 : FAULT_SECONDS;
+        return (setup.timeoutSeconds() + faultSeconds) / Math.max(MIN_SPARE, 1 - rate() / drainCapacity);
     }
 
     private Scenario scenario(double recoverySeconds) {
@@ -121,6 +130,11 @@ record Incident(Setup setup, double capacity, double drainCapacity, double load,
             case ISOLATE -> "{isolate: {" + leader + lasts + "}}";
             case WIPE -> "{crash: {node: follower, at: " + START + "s, restartAfter: 1s, disk: WIPE}}";
             case BURST -> "";
+            case NO_QUORUM ->
+                "{partition: {groups: "
+                        + Lists.partition(
+                                IntStream.range(0, setup.nodes()).boxed().toList(), setup.nodes() / 2) + ", at: "
+                        + START + "s, lasts: " + NO_QUORUM_SECONDS + "s}}";
         };
     }
 

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A cluster whose operating envelope is tested.
@@ -14,7 +15,37 @@ import java.util.List;
  * @param slowdown the factor on all CPU costs. Slower replicas saturate at a load that is cheaper to simulate
  * @param settings further assignments, as for {@code --set}
  */
-record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List<String> settings) {
+record Setup(String system, int nodes, boolean acrossRegions, int slowdown, Variant variant, List<String> settings) {
+
+    /** What differs from small values, unlimited bandwidth and clients that never give up. */
+    enum Variant {
+        PLAIN(null, null, false),
+        NARROW("1kB", "10Mbps", false),
+        LARGE("100kB", "100Mbps", false),
+        HUGE("1MB", "1Gbps", false),
+        IMPATIENT("1kB", "10Mbps", true),
+        LARGE_IMPATIENT("100kB", "100Mbps", true);
+
+        private final String valueSize;
+        private final String bandwidth;
+        private final boolean givesUp;
+
+        Variant(String valueSize, String bandwidth, boolean givesUp) {
+            this.valueSize = valueSize;
+            this.bandwidth = bandwidth;
+            this.givesUp = givesUp;
+        }
+
+        /** User events are small, and only the clients of Raft and PBFT have a setting to give up. */
+        boolean appliesTo(String system) {
+            return this == PLAIN
+                    || (givesUp ? system.matches("raft|pbft|etcd.*") : !system.matches("swim|memberlist.*"));
+        }
+    }
+
+    Setup(String system, int nodes, boolean acrossRegions, int slowdown, List<String> settings) {
+        this(system, nodes, acrossRegions, slowdown, Variant.PLAIN, settings);
+    }
 
     static final List<String> SYSTEMS = List.of(
             "raft",
@@ -65,10 +96,11 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
     }
 
     private String operations() {
-        if (system.equals("rumor")) {
-            return "{readShare: 0, valueSize: 1kB}";
-        }
-        return system.matches("broadcast|swim|memberlist.*") ? "{readShare: 0}" : "{readShare: 0.5}";
+        String size = variant == Variant.PLAIN && system.equals("rumor") ? "1kB" : variant.valueSize;
+        return "{readShare: " + (system.matches("rumor|broadcast|swim|memberlist.*") ? 0 : 0.5)
+                + (size == null ? "" : ", valueSize: " + size)
+                // with few keys, reads return values from the start
+                + (variant == Variant.PLAIN ? "" : ", keys: {count: 100}") + "}";
     }
 
     /** Returns the sum of the default timeouts that may elapse between a fault and the next response. */
@@ -86,12 +118,20 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
 
     /** Measures the capacity in operations per second. */
     double measureCapacity() {
-        return hasLeader() ? peakThroughput(false) : highestServedRate();
+        return hasClosedLoopCapacity() ? peakThroughput(false) : highestServedRate();
+    }
+
+    /** On a limited link, the requests of a deep closed loop would themselves time out. */
+    boolean hasClosedLoopCapacity() {
+        return hasLeader() && variant == Variant.PLAIN;
     }
 
     /** Gossip acknowledges a write before it spreads, so a closed loop would outrun its cost. */
     private double highestServedRate() {
         double served = FIRST_RATE;
+        while (served > 1 && !serves(served)) {
+            served /= 2;
+        }
         while (serves(2 * served)) {
             served *= 2;
         }
@@ -145,6 +185,12 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
         if (system.equals("swim")) {
             all.add("options.extensions.userEvents.enabled=true");
         }
+        if (variant.bandwidth != null) {
+            all.add("network.bandwidth.rate=" + variant.bandwidth);
+        }
+        if (variant.givesUp) {
+            all.add("options." + (system.equals("pbft") ? "clients." : "") + "giveUpAfter=800ms");
+        }
         all.addAll(settings);
         all.addAll(List.of(assignments));
         String kind = system.matches("etcd.*|memberlist.*") ? "preset: " : "protocol: ";
@@ -170,6 +216,7 @@ record Setup(String system, int nodes, boolean acrossRegions, int slowdown, List
 
     @Override
     public String toString() {
-        return system + "/" + nodes + (acrossRegions ? "/regions" : "/lan");
+        return system + "/" + nodes + (acrossRegions ? "/regions" : "/lan") + "/"
+                + variant.name().toLowerCase(Locale.ROOT);
     }
 }

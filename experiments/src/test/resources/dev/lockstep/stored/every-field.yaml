@@ -138,6 +138,7 @@ random:
 files:
   protocol: raft
   options: {witnesses: [3], sessions: {timeout: 1h}}
+  flowControl: false
   costs: costs.yaml
   network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv, links: [{between: [east, west], rate: 100Mbps, queue: 2MiB}]}}}
   workload: {trace: {csv: trace.csv, stop: 5s, spreadOver: 1s}}

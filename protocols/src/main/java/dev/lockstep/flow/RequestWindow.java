@@ -1,8 +1,5 @@
 package dev.lockstep.flow;
 
-import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.protocol.Cluster;
 
 /**
  * Limits a client's requests in flight from a timeout until its backlog has drained. A replica has one FIFO inbox, so a
@@ -15,47 +12,39 @@ import dev.lockstep.protocol.Cluster;
  */
 public final class RequestWindow {
 
-    /** The requests in flight that are always allowed, over all clients: about 6 ms of work at the default costs. */
-    private static final int CLUSTER_MINIMUM = 512;
-
-    /** The estimate needs another request in flight. */
-    private static final int CLIENT_MINIMUM = 2;
-
     /** The rise of the base latency per response, in timeouts per request of the minimum. */
     private static final double BASE_RISE = 1.0 / 64;
 
-    private final int minimum;
+    private final Allowance allowance;
     private final long timeoutNanos;
 
     /** The latency without queueing: the lowest so far. It may rise at a change of leader, and while the limit is near its minimum. */
     private double baseNanos = Double.POSITIVE_INFINITY;
 
-    private double limit;
+    /** In the units of the allowance, so that it follows a change in the size of requests. */
+    private double limitUnits;
+
     private boolean isEnforced;
     private boolean isSuspended;
 
     /**
      * Creates a window whose limit is lifted.
      *
-     * @param minimum the lowest limit
+     * @param allowance the lowest limit
      * @param timeoutNanos the shortest timeout that queueing can trigger
      */
-    public RequestWindow(int minimum, long timeoutNanos) {
-        this.minimum = minimum;
+    public RequestWindow(Allowance allowance, long timeoutNanos) {
+        this.allowance = allowance;
         this.timeoutNanos = timeoutNanos;
-        limit = minimum;
-    }
-
-    /** Returns the number of requests that a client may send without evidence that the cluster can serve them. */
-    public static int minimum(NodeContext context, Cluster cluster) {
-        return RuntimeFeature.FLOW_CONTROL.isIn(context)
-                ? Math.max(CLIENT_MINIMUM, CLUSTER_MINIMUM / Math.max(1, cluster.clients()))
-                : Integer.MAX_VALUE;
     }
 
     /** Returns whether another request may be sent. */
     public boolean admits(int inFlight) {
-        return !isEnforced || isSuspended || inFlight < limit;
+        return !isEnforced || isSuspended || inFlight < limit();
+    }
+
+    private double limit() {
+        return Math.max(allowance.requests(), limitUnits / allowance.weight());
     }
 
     /** Enforces the limit, after a timeout. */
@@ -77,11 +66,6 @@ public final class RequestWindow {
         baseNanos += timeoutNanos / 4.0;
     }
 
-    /** Returns whether this many requests exceed the minimum, so that resending them all could overload the cluster. */
-    public boolean isLarge(int requests) {
-        return requests > minimum;
-    }
-
     /**
      * Adjusts the limit to a response. It at most doubles per round trip.
      *
@@ -90,12 +74,17 @@ public final class RequestWindow {
      * @param backlog the operations that are now in flight or waiting
      */
     public void onResponse(int othersInFlight, long latencyNanos, int backlog) {
+        int minimum = allowance.requests();
+        double limit = limit();
         boolean isDrained = isEnforced && Math.max(limit, othersInFlight) < 2.0 * minimum;
         // With many clients, their minimums alone can fill a queue, so the base then rises slowly.
         baseNanos = Math.min(latencyNanos, baseNanos + (isDrained ? BASE_RISE * minimum * timeoutNanos : 0));
         double targetNanos = baseNanos + Math.max(timeoutNanos, baseNanos) / 2.0;
-        double estimate = othersInFlight * targetNanos / Math.max(1, latencyNanos);
+        // a limit of one leaves no other request in flight, but must be able to grow
+        int load = isEnforced && minimum == 1 ? Math.max(1, othersInFlight) : othersInFlight;
+        double estimate = load * targetNanos / Math.max(1, latencyNanos);
         limit = Math.max(minimum, limit + Math.min(1, estimate / limit - 1));
+        limitUnits = limit > minimum ? limit * allowance.weight() : 0;
         isEnforced &= backlog >= limit || latencyNanos > targetNanos;
         isSuspended &= isEnforced;
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.gossip;
 
-import dev.lockstep.flow.RequestWindow;
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.node.Message;
@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client of a dissemination protocol. It publishes each write as an item to a random node, in its own region if
@@ -50,6 +51,8 @@ public final class PublishingClient implements Node {
 
     /** The longest time that an acknowledgment took since the last round. */
     private long slowestNanos;
+
+    private @Nullable Allowance allowance;
 
     private record Pending(Publish publish, long invokedNanos, long sentNanos) {}
 
@@ -133,18 +136,30 @@ public final class PublishingClient implements Node {
     /**
      * Returns the items to resend, oldest first. Beyond a minimum, they are resent only while nodes respond, and not
      * if they may still wait in an inbox. Otherwise each round would double the backlog of an overloaded cluster.
+     * Heavy items have no minimum, and back off exponentially.
      */
     private List<Pending> dueItems(NodeContext context) {
-        int minimum = RequestWindow.minimum(context, cluster);
+        int minimum = allowance(context).requests();
         int whileSilent = silentRounds > FULL_ROUNDS ? Math.min(minimum, LIMITED_ROUND_ITEMS) : minimum;
         int limit = silentRounds == 0 ? pending.size() : whileSilent;
         List<Pending> due = new ArrayList<>();
         for (Pending item : pending.values().stream().limit(limit).toList()) {
-            if (due.size() < minimum || context.monotonicNanos() - item.sentNanos > 2 * slowestNanos) {
+            long waitedNanos = context.monotonicNanos() - item.sentNanos;
+            boolean isLost = waitedNanos > 2 * slowestNanos;
+            if (allowance(context).isHeavy()
+                    ? isLost && waitedNanos >= Math.max(retryTimeout.toNanos(), item.sentNanos - item.invokedNanos)
+                    : isLost || due.size() < minimum) {
                 due.add(item);
             }
         }
         return due;
+    }
+
+    private Allowance allowance(NodeContext context) {
+        if (allowance == null) {
+            allowance = Allowance.of(context, cluster);
+        }
+        return allowance;
     }
 
     private void beginRound(NodeContext context) {
@@ -157,6 +172,7 @@ public final class PublishingClient implements Node {
             context.emit(new Failed(invoke.operationId(), "news is passed on, not kept: there is nothing to read"));
             return;
         }
+        allowance(context).recordRequest(invoke.operation().sizeBytes());
         Publish publish = new Publish(invoke.operationId(), invoke.operation().sizeBytes());
         if (pending.isEmpty()) {
             silentRounds = 1;

@@ -4,6 +4,7 @@ import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkBelow;
 
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class PbftClient implements Node {
 
     private static final String TIMESTAMP = "timestamp";
+    private static final String EXPIRED = "no answer in time";
 
     /** The number of timestamps reserved by one disk write. The clock advances by this much in a millisecond. */
     private static final long RESERVED = 1_000_000;
@@ -47,6 +49,11 @@ final class PbftClient implements Node {
     private final ViewEstimate view;
     private final ReplierSelector repliers;
     private final boolean hasFlowControl;
+
+    /** Whether the window stays enforced when operations expire, so that some expire without being sent. */
+    private final boolean shedsLoad;
+
+    private final Allowance allowance;
     private final RetryPolicy policy;
     private final RequestWindow window;
     private final List<OutstandingRequest> lanes = new ArrayList<>();
@@ -73,11 +80,12 @@ final class PbftClient implements Node {
         key = Key.of(context);
         view = new ViewEstimate(quorums);
         repliers = new ReplierSelector(quorums.replicas(), retryNanos / 8);
-        hasFlowControl = RuntimeFeature.FLOW_CONTROL.isIn(context);
-        policy = new RetryPolicy(hasFlowControl, cluster.clients(), retryNanos);
+        hasFlowControl = Allowance.hasFlowControl(context);
+        allowance = Allowance.of(context, cluster);
+        shedsLoad = giveUpNanos > 0 && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context);
+        policy = new RetryPolicy(hasFlowControl, allowance, cluster.clients(), retryNanos);
         window = new RequestWindow(
-                RequestWindow.minimum(context, cluster),
-                Math.min(retryNanos, options.viewChangeTimeout().toNanos()));
+                allowance, Math.min(retryNanos, options.viewChangeTimeout().toNanos()));
     }
 
     /**
@@ -112,6 +120,7 @@ final class PbftClient implements Node {
         if (message instanceof Reply reply) {
             onReply(context, from, reply);
         } else if (message instanceof Invoke invoke) {
+            allowance.recordRequest(invoke.operation().sizeBytes());
             waiting.add(new Waiting(invoke, context.monotonicNanos()));
             sendWaiting(context);
         }
@@ -142,6 +151,11 @@ final class PbftClient implements Node {
 
     /** Sends redirected requests and then waiting operations, as far as the window and the lanes allow. */
     private void sendWaiting(NodeContext context) {
+        while (shedsLoad
+                && !waiting.isEmpty()
+                && context.monotonicNanos() - waiting.element().sinceNanos >= giveUpNanos) {
+            context.emit(new ClientEvent.Abandoned(waiting.remove().invoke.operationId(), EXPIRED));
+        }
         while (!redirected.isEmpty() && window.admits(inFlight())) {
             OutstandingRequest lane = redirected.iterator().next();
             redirected.remove(lane);
@@ -195,8 +209,8 @@ final class PbftClient implements Node {
         Request request = new Request(
                 id, lane.number, lane.timestamp, lane.operation(), lane.readOnly, lane.replier, authenticator);
         context.emit(new PbftEvent.Asked(lane.number, lane.timestamp, digest));
-        boolean large = request.operation().sizeBytes() > options.batching().inlineBytes();
-        if (lane.replier == Request.ALL || (large && !lane.isRepeated) || lane.readOnly) {
+
+        if (lane.replier == Request.ALL || (isMulticast(lane) && !lane.isRepeated) || lane.readOnly) {
             for (int replica = 0; replica < quorums.replicas(); replica++) {
                 context.send(replica, request);
             }
@@ -206,6 +220,11 @@ final class PbftClient implements Node {
         lane.isDeferred = false;
         restartTimeout(context, lane);
         setTimer(context);
+    }
+
+    /** Returns whether the first copy of an ordered request goes to all replicas (thesis §5.1.5). */
+    private boolean isMulticast(OutstandingRequest lane) {
+        return lane.operation().sizeBytes() > options.batching().inlineBytes();
     }
 
     private void onReply(NodeContext context, int from, Reply reply) {
@@ -247,15 +266,20 @@ final class PbftClient implements Node {
         long operationId = lane.operationId();
         context.emit(new PbftEvent.Answered(operationId, lane.number, lane.timestamp, !lane.readOnly, outcome));
         context.emit(new ClientEvent.Succeeded(operationId, outcome));
+        allowance.recordResponse(outcome.sizeBytes());
         boolean wasInFlight = redirected.isEmpty() || !redirected.remove(lane);
         if (wasInFlight && !lane.readOnly) {
             policy.completed(lane, context.monotonicNanos());
         }
         if (wasInFlight) {
-            int backlog = lanes.size() - free.size() + waiting.size();
-            window.onResponse(lane.othersInFlight, context.monotonicNanos() - lane.admittedNanos, backlog);
+            adjustWindow(context, lane);
         }
         finish(context, lane);
+    }
+
+    private void adjustWindow(NodeContext context, OutstandingRequest ended) {
+        int backlog = lanes.size() - free.size() + waiting.size();
+        window.onResponse(ended.othersInFlight, context.monotonicNanos() - ended.admittedNanos, backlog);
     }
 
     private void finish(NodeContext context, OutstandingRequest lane) {
@@ -278,6 +302,8 @@ final class PbftClient implements Node {
             // If views change faster than timeouts expire, only this gets a suspect request signed.
             if (lane.isRepeated && (policy.trySpend(context.monotonicNanos()) || isOldest)) {
                 retransmit(context, lane, true);
+            } else if (allowance.isHeavy() && isMulticast(lane)) {
+                lane.isRepeated = true; // the new primary has a copy
             } else {
                 lane.isRepeated = true;
                 lane.timeoutId++;
@@ -310,10 +336,7 @@ final class PbftClient implements Node {
 
     private void retry(NodeContext context, OutstandingRequest lane) {
         if (giveUpNanos > 0 && context.monotonicNanos() - lane.invokedNanos >= giveUpNanos) {
-            context.emit(new ClientEvent.Abandoned(lane.operationId(), "no answer in time"));
-            window.suspend();
-            scheduleProbe(context);
-            finish(context, lane);
+            giveUp(context, lane);
         } else if (lane.readOnly) {
             window.enforce();
             reissueOrdered(context, lane);
@@ -324,7 +347,30 @@ final class PbftClient implements Node {
         }
     }
 
-    private void retransmitOrDefer(NodeContext context, OutstandingRequest lane) {
+    private void giveUp(NodeContext context, OutstandingRequest lane) {
+        if (shedsLoad) {
+            avoidSilentReplier(lane);
+            alertBackups(context, lane);
+            adjustWindow(context, lane);
+            window.enforce();
+        } else {
+            window.suspend();
+        }
+        context.emit(new ClientEvent.Abandoned(lane.operationId(), EXPIRED));
+        scheduleProbe(context);
+        finish(context, lane);
+    }
+
+    /** Multicasts a request that expires before its first retry, if no other can be the probe. Otherwise no backup would suspect the primary. */
+    private void alertBackups(NodeContext context, OutstandingRequest lane) {
+        boolean isDue = !hasFlowControl || (inFlight() == 1 && policy.probeDelayNanos(context.monotonicNanos()) == 0);
+        if (isDue && !lane.readOnly && !lane.isEscalated) {
+            policy.probed(context.monotonicNanos());
+            retransmit(context, lane, true);
+        }
+    }
+
+    private void avoidSilentReplier(OutstandingRequest lane) {
         if (lane.replier != Request.ALL && !lane.hasReply(lane.replier)) {
             if (hasFlowControl && lane.lacksOnlyResult()) {
                 repliers.lags(lane.replier);
@@ -332,6 +378,10 @@ final class PbftClient implements Node {
                 repliers.failed(lane.replier);
             }
         }
+    }
+
+    private void retransmitOrDefer(NodeContext context, OutstandingRequest lane) {
+        avoidSilentReplier(lane);
         boolean isLost = lane.lacksOnlyResult() || policy.isOvertaken(lane);
         if (isLost) {
             lane.admittedNanos = context.monotonicNanos(); // the wait so far was not queueing
@@ -366,7 +416,7 @@ final class PbftClient implements Node {
                 probe = lane;
                 policy.sent(lane);
             }
-            policy.postponeProbe(context.monotonicNanos());
+            policy.probed(context.monotonicNanos());
             retransmit(context, lane, true);
         }
     }

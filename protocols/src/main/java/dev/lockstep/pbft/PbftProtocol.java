@@ -29,6 +29,7 @@ import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The PBFT protocol plug-in: a replicated key-value store that tolerates Byzantine replicas. */
 public final class PbftProtocol
-        implements Protocol<PbftOptions>, SingleRequestBound, BuiltInStore<PbftOptions>, SizedProtocol {
+        implements Protocol<PbftOptions>, FlowControlled, SingleRequestBound, BuiltInStore<PbftOptions>, SizedProtocol {
 
     /** Creates the plug-in; called by {@link java.util.ServiceLoader}. */
     public PbftProtocol() {}

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
@@ -20,6 +21,8 @@ final class Replica {
     /** False only when a run of an earlier release is repeated. */
     final boolean hasFlowControl;
 
+    private final boolean countsBytes;
+
     private long view;
     private boolean active = true;
     private int primary;
@@ -32,6 +35,7 @@ final class Replica {
         this.cluster = cluster;
         this.options = options;
         hasFlowControl = RuntimeFeature.FLOW_CONTROL.isIn(context);
+        countsBytes = RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context);
         quorums = options.quorums(cluster.replicas());
         this.incarnations = incarnations;
         authentication = new Authentication(context, quorums, options.authentication(), incarnations.own());
@@ -93,5 +97,10 @@ final class Replica {
                 context.send(replica, message);
             }
         }
+    }
+
+    /** Returns whether redundant copies of this much data could fill a NIC. */
+    boolean isHeavy(int bytes) {
+        return countsBytes && bytes > Allowance.UNIT_BYTES;
     }
 }

@@ -75,7 +75,8 @@ final class RequestRelay {
     private boolean isRelayer(Request request) {
         int replicas = replica.quorums.replicas();
         int backup = Math.floorMod(replica.id - replica.primary(), replicas);
-        return Math.floorMod(request.digest() + backup, replicas - 1) < RELAYERS;
+        return Math.floorMod(request.digest() + backup, replicas - 1)
+                < (replica.isHeavy(request.operation().sizeBytes()) ? 1 : RELAYERS);
     }
 
     private static boolean isRetransmission(Request request) {

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.flow.Allowance;
+
 /**
  * Decides which overdue requests a client retransmits. The paper's client has one request, and multicasts it after each
  * timeout. If thousands of lanes did so, verifying their signatures would cost the replicas more than the load itself.
@@ -11,12 +13,15 @@ package dev.lockstep.pbft;
  */
 final class RetryPolicy {
 
-    /** The unconditional retransmissions per timeout, over all clients: about 12 ms of work at the default costs. */
+    /** The {@link Allowance} units of unconditional retransmissions per timeout, over all clients: about 12 ms of work at the default costs. */
     private static final int CLUSTER_BUDGET = 128;
+
+    private static final int MAX_PROBE_TIMEOUTS = 4;
 
     private final int budget;
     private final long timeoutNanos;
-    private int spent;
+    private final Allowance allowance;
+    private double spent;
     private long refillNanos = Long.MIN_VALUE;
 
     private long transmissions;
@@ -26,10 +31,14 @@ final class RetryPolicy {
 
     private long nextProbeNanos = Long.MIN_VALUE;
 
+    /** The interval between probes. If they exceed the budget, it is twice the last latency, and doubles with each probe. */
+    private double probeTimeouts = 1;
+
     /** Creates the policy of one of {@code clients} clients. Without flow control, every overdue request is retransmitted. */
-    RetryPolicy(boolean hasFlowControl, int clients, long timeoutNanos) {
+    RetryPolicy(boolean hasFlowControl, Allowance allowance, int clients, long timeoutNanos) {
         budget = hasFlowControl ? CLUSTER_BUDGET / Math.max(1, clients) : Integer.MAX_VALUE;
         this.timeoutNanos = timeoutNanos;
+        this.allowance = allowance;
     }
 
     /** Takes one retransmission from the budget, and returns false if none is left. */
@@ -38,7 +47,8 @@ final class RetryPolicy {
             refillNanos = nowNanos + timeoutNanos;
             spent = 0;
         }
-        return spent++ < budget;
+        spent += allowance.weight();
+        return spent <= budget;
     }
 
     /** Records that a request was sent to a primary for the first time, or as a probe. */
@@ -55,6 +65,7 @@ final class RetryPolicy {
     void completed(OutstandingRequest lane, long nowNanos) {
         if (lane.firstTransmission > served) {
             served = lane.firstTransmission;
+            setProbeTimeouts(2.0 * (nowNanos - lane.admittedNanos) / timeoutNanos);
             postponeProbe(nowNanos);
         }
     }
@@ -68,7 +79,17 @@ final class RetryPolicy {
         return nowNanos >= nextProbeNanos ? 0 : nextProbeNanos - nowNanos;
     }
 
+    void probed(long nowNanos) {
+        setProbeTimeouts(2 * probeTimeouts);
+        postponeProbe(nowNanos);
+    }
+
+    private void setProbeTimeouts(double timeouts) {
+        double withinBudget = Math.min(MAX_PROBE_TIMEOUTS, allowance.weight() / Math.max(1, budget));
+        probeTimeouts = Math.max(1, Math.min(timeouts, withinBudget));
+    }
+
     void postponeProbe(long nowNanos) {
-        nextProbeNanos = nowNanos + timeoutNanos;
+        nextProbeNanos = nowNanos + timeoutNanos + (long) ((probeTimeouts - 1) * timeoutNanos);
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.ClientMessage.ReadinessCheck;
 import dev.lockstep.raft.PendingOperations.Pending;
 import dev.lockstep.raft.RequestChannel.RequestFactory;
@@ -111,7 +112,7 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public void onCompleted(NodeContext context, int from, Pending operation) {
+    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
         pending.remove(operation);
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.raft;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.PendingOperations.Pending;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ sealed interface ClientChannel permits RequestChannel, AtMostOnceChannel {
     void recordResponse(NodeContext context, int from);
 
     /** Completes an operation whose response has arrived. */
-    void onCompleted(NodeContext context, int from, Pending operation);
+    void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome);
 
     /** Abandons an operation that timed out at a member. */
     void onTimedOut(NodeContext context, long sequence);

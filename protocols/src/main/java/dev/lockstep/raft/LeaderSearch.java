@@ -3,6 +3,7 @@ package dev.lockstep.raft;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
+import java.util.BitSet;
 
 /**
  * Chooses the servers that a client probes when it does not know the leader (§8; dissertation 6.2). The search steps
@@ -15,8 +16,15 @@ import dev.lockstep.node.NodeContext;
  */
 final class LeaderSearch {
 
+    private static final int MAX_AWAITED_TIMEOUTS = 4;
+
     private final int servers;
     private final long retryNanos;
+    /** The servers that may be working on a probe. They are forgotten at intervals that double during a search. */
+    private final BitSet awaited = new BitSet(0);
+
+    private long beganNanos;
+    private long awaitedUntilNanos;
     private int last;
     private int stride = 1;
     private long hintTerm;
@@ -31,6 +39,9 @@ final class LeaderSearch {
     /** Starts a search with a new stride, from server {@code first}, which has already been tried. */
     void begin(NodeContext context, int first) {
         last = first;
+        awaited.clear();
+        beganNanos = context.monotonicNanos();
+        awaitedUntilNanos = beganNanos + retryNanos;
         if (servers > 2) {
             stride = (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, servers / 3, servers / 2 + 1);
             while (gcd(stride, servers) > 1) {
@@ -63,6 +74,21 @@ final class LeaderSearch {
         followed = leader;
         followedNanos = nowNanos;
         return true;
+    }
+
+    /** Records that a server gets a probe, or returns false if it may still be working on an earlier one. */
+    boolean tryAwait(int server, long nowNanos) {
+        if (nowNanos >= awaitedUntilNanos) {
+            awaited.clear();
+            awaitedUntilNanos = nowNanos + Math.min(nowNanos - beganNanos, MAX_AWAITED_TIMEOUTS * retryNanos);
+        }
+        boolean isNew = !awaited.get(server);
+        awaited.set(server);
+        return isNew;
+    }
+
+    void rejectedBy(int server) {
+        awaited.clear(server);
     }
 
     /** Ends the search. Hints that name the same leader may be followed again. */

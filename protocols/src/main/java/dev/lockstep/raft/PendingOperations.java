@@ -192,6 +192,9 @@ final class PendingOperations {
         long sentNanos = -1;
         boolean isInFlight;
 
+        /** When a copy was last sent. A retry timeout can restart without one. */
+        long transmittedNanos;
+
         /** When this operation last entered flight, and how many others were then in flight. */
         long admittedNanos;
 

@@ -2,7 +2,7 @@ package dev.lockstep.raft;
 
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
-import dev.lockstep.flow.RequestWindow;
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -74,10 +74,10 @@ final class RaftClient implements Node {
         servers = cluster.replicas();
         readMode = options.reads().mode();
         member = options.requests().forwarding() ? homeServer(options, cluster, id, id - servers) : NOBODY;
-        int minimumWindow = RequestWindow.minimum(context, cluster);
-        commands = channel(member, minimumWindow, RaftTimer.RETRY, new Commands());
+
+        commands = channel(member, Allowance.of(context, cluster), RaftTimer.RETRY, new Commands());
         int home = member == NOBODY && readMode.isAtAnyServer() ? homeServer(options, cluster, id, id) : member;
-        reads = channel(home, minimumWindow, RaftTimer.READ_RETRY, new ReadRequests());
+        reads = channel(home, Allowance.of(context, cluster), RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
         }
@@ -93,10 +93,10 @@ final class RaftClient implements Node {
     }
 
     private ClientChannel channel(
-            int home, int minimumWindow, RaftTimer timer, RequestChannel.RequestFactory requests) {
+            int home, Allowance allowance, RaftTimer timer, RequestChannel.RequestFactory requests) {
         return options.requests().atMostOnce()
                 ? new AtMostOnceChannel(options, servers, home, timer, requests)
-                : new RequestChannel(options, servers, home, minimumWindow, timer, requests);
+                : new RequestChannel(options, servers, home, allowance, timer, requests);
     }
 
     @Override
@@ -207,7 +207,7 @@ final class RaftClient implements Node {
                         new RaftEvent.Answered(answered.operationId, session, answered.sequence, answer.outcome()));
                 context.emit(new ClientEvent.Succeeded(answered.operationId, answer.outcome()));
             }
-            commands.onCompleted(context, from, answered);
+            commands.onCompleted(context, from, answered, answer.outcome());
         } else if (answer.session() == session) {
             commands.onLateResponse(context, from);
         }
@@ -219,7 +219,7 @@ final class RaftClient implements Node {
         if (answered != null) {
             context.emit(new RaftEvent.ReadAnswered(answered.operationId, answer.index()));
             context.emit(new ClientEvent.Succeeded(answered.operationId, answer.outcome()));
-            reads.onCompleted(context, from, answered);
+            reads.onCompleted(context, from, answered, answer.outcome());
         } else if (answer.nonce() == readNonce) {
             reads.onLateResponse(context, from);
         }

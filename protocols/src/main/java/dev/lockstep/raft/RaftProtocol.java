@@ -13,6 +13,7 @@ import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Connections;
 import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
@@ -66,6 +67,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftProtocol
         implements Protocol<RaftOptions>,
+                FlowControlled,
                 BuiltInStore<RaftOptions>,
                 AttachedClients,
                 Connections.Provider,
@@ -161,6 +163,12 @@ public final class RaftProtocol
                 SessionOptions.TICKS,
                 Preloading.state(options, cluster));
         return context -> new RaftNode(options, cluster, new ReplicatedMachine(shared), context).driver();
+    }
+
+    @Internal
+    @Override
+    public boolean hasFlowControl(Record options) {
+        return !((RaftOptions) options).requests().atMostOnce();
     }
 
     @Override

@@ -3,11 +3,15 @@ package dev.lockstep.raft;
 import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.PendingOperations.Pending;
+import dev.lockstep.statemachine.KeepAlive;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,7 @@ final class RequestChannel implements ClientChannel {
     private final int home;
     private final RaftOptions routing;
     private final Backoff backoff;
+    private final Allowance allowance;
     private final RequestWindow window;
     private final long retryNanos;
     private final long searchNanos;
@@ -45,6 +50,9 @@ final class RequestChannel implements ClientChannel {
     private long servedNanos;
 
     private long lastCompletionNanos;
+    /** The latest keep-alive that has replaced a heavy write as the probe of a search. */
+    private @Nullable Pending lightProbe;
+
     private boolean searching;
     private long searchDeadlineNanos;
     private long lastResponseNanos;
@@ -53,15 +61,16 @@ final class RequestChannel implements ClientChannel {
 
     /** Creates a channel to server {@code home}, or to the leader if that is {@link RaftMessage#NOBODY}. */
     RequestChannel(
-            RaftOptions options, int servers, int home, int minimumWindow, RaftTimer timer, RequestFactory requests) {
+            RaftOptions options, int servers, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
         this.requests = requests;
         this.timer = timer;
         this.home = home;
+        this.allowance = allowance;
         routing = options;
         backoff = new Backoff(options);
         retryNanos = options.retryTimeout().toNanos();
         window = new RequestWindow(
-                minimumWindow, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
+                allowance, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
         search = new LeaderSearch(servers, retryNanos);
         searchNanos = options.searchInterval().toNanos();
         giveUpNanos = options.giveUpAfter().toNanos();
@@ -98,6 +107,7 @@ final class RequestChannel implements ClientChannel {
     @Override
     public void add(NodeContext context, Invoke invoke) {
         pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos());
+        allowance.recordRequest(invoke.operation().sizeBytes());
         sendDeferred(context);
         if (!timerSet) {
             setTimer(context);
@@ -122,8 +132,9 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void onCompleted(NodeContext context, int from, Pending operation) {
+    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
         lastCompletionNanos = context.monotonicNanos();
+        allowance.recordResponse(outcome.sizeBytes());
         if (operation.isInFlight) {
             servedNanos = Math.max(servedNanos, operation.admittedNanos);
             window.onResponse(
@@ -175,6 +186,7 @@ final class RequestChannel implements ClientChannel {
     @Override
     public void onRejected(NodeContext context, int from, long term, int leaderHint) {
         loadedServer = from == loadedServer ? NOBODY : loadedServer;
+        search.rejectedBy(from);
         if (from != target && !searching) {
             return;
         }
@@ -230,11 +242,21 @@ final class RequestChannel implements ClientChannel {
     private void abandonOverdue(NodeContext context) {
         long now = context.monotonicNanos();
         Pending oldest = pending.oldest();
+        boolean isSilent = false;
         while (giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= giveUpNanos) {
+            isSilent |= oldest.isInFlight && lastResponseNanos < oldest.sentNanos;
             pending.remove(oldest);
             abandon(context, oldest, "no answer in time");
             window.suspend();
             oldest = pending.oldest();
+        }
+        // Operations that expire before their retry would otherwise never start a search.
+        if (isSilent
+                && !searching
+                && giveUpNanos <= backoff.timeoutNanos()
+                && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context)) {
+            startSearch(context);
+            probeNext(context);
         }
     }
 
@@ -270,15 +292,18 @@ final class RequestChannel implements ClientChannel {
 
     /** Returns whether an overdue operation is part of a large backlog that the server is completing in order. */
     private boolean isQueued(Pending overdue) {
-        return window.isLarge(pending.inFlight())
+        return allowance.isExceededBy(pending.inFlight())
                 && lastCompletionNanos >= overdue.sentNanos
-                && servedNanos <= overdue.admittedNanos;
+                && servedNanos <= (allowance.isHeavy() ? overdue.transmittedNanos : overdue.admittedNanos);
     }
 
     private void startSearch(NodeContext context) {
         if (!searching) {
             searching = true;
             search.begin(context, target);
+            if (allowance.isHeavy() && target == loadedServer) {
+                search.tryAwait(target, context.monotonicNanos());
+            }
             if (home == NOBODY) {
                 context.emit(new RaftEvent.LeaderSearched(target));
             }
@@ -298,6 +323,8 @@ final class RequestChannel implements ClientChannel {
         Pending oldest = pending.oldest();
         if (handshake != null) {
             context.send(target, handshake);
+        } else if (oldest != null && allowance.isHeavy()) {
+            probeLightly(context, oldest);
         } else if (oldest != null) {
             send(context, oldest);
         } else {
@@ -307,6 +334,20 @@ final class RequestChannel implements ClientChannel {
         setTimer(context);
     }
 
+    /** A copy of a heavy request or its response in every search interval would fill the NICs. */
+    private void probeLightly(NodeContext context, Pending oldest) {
+        if (timer == RaftTimer.RETRY) {
+            Pending probe = lightProbe;
+            if (probe == null || pending.of(probe.sequence) != probe) {
+                probe = pending.add(PendingOperations.INTERNAL_ID, KeepAlive.INSTANCE, context.monotonicNanos());
+                lightProbe = probe;
+            }
+            send(context, probe);
+        } else if (search.tryAwait(target, context.monotonicNanos())) {
+            send(context, oldest);
+        }
+    }
+
     /** Makes a server the target, and sends it the pending operations, unless many of them wait in its inbox already. */
     private void switchTo(NodeContext context, int server) {
         target = server;
@@ -314,7 +355,7 @@ final class RequestChannel implements ClientChannel {
             Pending oldest = pending.oldest();
             window.leaderChanged(oldest == null ? 0 : context.monotonicNanos() - oldest.invokedNanos);
         }
-        if (server != loadedServer || !window.isLarge(pending.inFlight())) {
+        if (server != loadedServer || !allowance.isExceededBy(pending.inFlight())) {
             pending.deferAll();
         }
         loadedServer = server;
@@ -334,6 +375,7 @@ final class RequestChannel implements ClientChannel {
         long now = context.monotonicNanos();
         RaftMessage request = requests.request(operation, pending.firstUnanswered());
         pending.sent(operation, now);
+        operation.transmittedNanos = now;
         context.send(target, request);
         if (target == home) {
             triedHomeNanos = now;

@@ -12,7 +12,8 @@ class RequestWindowTest {
 
     private static final int BACKLOG = 1_000_000;
 
-    private final RequestWindow window = new RequestWindow(10, 1000 * STEP);
+    private final Allowance allowance = new Allowance(10, true);
+    private final RequestWindow window = new RequestWindow(allowance, 1000 * STEP);
 
     @Test
     void theLimitAppliesFromATimeoutUntilTheBacklogHasDrained() {
@@ -54,6 +55,27 @@ class RequestWindowTest {
         window.leaderChanged(1000 * STEP);
         // 1,000 requests per second for 600 ms
         assertThat(limit()).isBetween(590, 610);
+    }
+
+    @Test
+    void largeRequestsAndResponsesLowerTheMinimum() {
+        window.enforce();
+        allowance.recordRequest(2 * Allowance.UNIT_BYTES);
+        assertThat(limit()).isEqualTo(5);
+
+        allowance.recordResponse(100_000);
+        assertThat(limit()).isEqualTo(1);
+        assertThat(allowance.isExceededBy(1)).isTrue();
+    }
+
+    @Test
+    void aLimitOfOneGrowsToWhatTheLinkCarries() {
+        allowance.recordRequest(100_000);
+        window.enforce();
+
+        drain(30, inFlight -> 10 * inFlight * STEP);
+
+        assertThat(limit()).isBetween(45, 56);
     }
 
     private void drain(int roundTrips, IntToLongFunction latencyNanos) {

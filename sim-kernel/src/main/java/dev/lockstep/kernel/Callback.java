@@ -45,6 +45,7 @@ final class Callback implements NodeContext, StorageHost {
     private final long seed;
     private final HostServices services = new Services();
     private final int runtimeRevision;
+    private final boolean hasFlowControl;
     private final CongestionControl congestionControl;
     private final boolean toleratesExit;
     private final NodeTable nodes;
@@ -81,6 +82,7 @@ final class Callback implements NodeContext, StorageHost {
         this.drawSlots = drawSlots;
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
+        hasFlowControl = builder.hasFlowControl;
         congestionControl = builder.network.congestionControl();
         toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
         this.nodes = nodes;
@@ -382,6 +384,11 @@ final class Callback implements NodeContext, StorageHost {
         @Override
         public int runtimeRevision() {
             return runtimeRevision;
+        }
+
+        @Override
+        public boolean hasFlowControl() {
+            return hasFlowControl;
         }
     }
 }

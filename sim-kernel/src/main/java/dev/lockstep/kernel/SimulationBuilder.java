@@ -39,6 +39,7 @@ public final class SimulationBuilder {
     IntFunction<String> nodeNames = node -> "node " + node;
     boolean shuffleTies;
     int runtimeRevision = RuntimeRevision.LATEST;
+    boolean hasFlowControl = true;
     long checkpointEvery = 1 << 16;
 
     @Nullable
@@ -175,6 +176,13 @@ public final class SimulationBuilder {
     @Internal
     public SimulationBuilder runtimeRevision(int revision) {
         this.runtimeRevision = revision;
+        return this;
+    }
+
+    /** Sets whether the built-in clients limit their requests and retries, as they do by default. */
+    @Internal
+    public SimulationBuilder flowControl(boolean isEnabled) {
+        this.hasFlowControl = isEnabled;
         return this;
     }
 

@@ -60,6 +60,11 @@ public abstract class ForwardingHostServices implements HostServices {
     }
 
     @Override
+    public boolean hasFlowControl() {
+        return delegate().hasFlowControl();
+    }
+
+    @Override
     public OptionalLong randomKey(Purpose purpose) {
         return delegate().randomKey(purpose);
     }

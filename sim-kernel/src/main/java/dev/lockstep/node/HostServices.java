@@ -59,6 +59,11 @@ public interface HostServices {
         return RuntimeRevision.LATEST;
     }
 
+    /** Returns whether the scenario lets the built-in clients limit their requests and retries. */
+    default boolean hasFlowControl() {
+        return true;
+    }
+
     /** Returns 64 random bits that are the same for every call and incarnation of this node; empty outside a simulation. */
     default OptionalLong randomKey(Purpose purpose) {
         return OptionalLong.empty();

@@ -408,6 +408,11 @@ final class ActorContext implements NodeContext, StorageHost {
         }
 
         @Override
+        public boolean hasFlowControl() {
+            return run.hasFlowControl();
+        }
+
+        @Override
         public void onExit(Runnable release) {
             exitActions.add(node, release);
         }

@@ -20,6 +20,7 @@ public final class RealTimeHostBuilder {
 
     long seed;
     int runtimeRevision = RuntimeRevision.LATEST;
+    boolean hasFlowControl = true;
     Network network = transmission -> transmission.deliver(transmission.sentNanos());
     final List<Observer> observers = new ArrayList<>();
     final List<Observer> underTest = new ArrayList<>();
@@ -65,6 +66,13 @@ public final class RealTimeHostBuilder {
     @Internal
     public RealTimeHostBuilder runtimeRevision(int revision) {
         this.runtimeRevision = revision;
+        return this;
+    }
+
+    /** Sets whether the built-in clients limit their requests and retries, as they do by default. */
+    @Internal
+    public RealTimeHostBuilder flowControl(boolean isEnabled) {
+        this.hasFlowControl = isEnabled;
         return this;
     }
 

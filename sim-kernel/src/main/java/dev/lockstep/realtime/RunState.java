@@ -22,6 +22,7 @@ final class RunState {
 
     private final long seed;
     private final int runtimeRevision;
+    private final boolean hasFlowControl;
     private final CongestionControl congestionControl;
     private final int earlierRuns;
     private final IntFunction<String> nodeNames;
@@ -41,6 +42,7 @@ final class RunState {
     RunState(RealTimeHostBuilder builder) {
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
+        hasFlowControl = builder.hasFlowControl;
         congestionControl = builder.network.congestionControl();
         earlierRuns = builder.disks == null ? 0 : builder.disks.earlierRuns();
         nodeFailures = builder.nodeFailures;
@@ -80,6 +82,10 @@ final class RunState {
 
     int runtimeRevision() {
         return runtimeRevision;
+    }
+
+    boolean hasFlowControl() {
+        return hasFlowControl;
     }
 
     CongestionControl congestionControl() {

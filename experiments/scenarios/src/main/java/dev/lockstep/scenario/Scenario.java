@@ -89,6 +89,7 @@ import org.jspecify.annotations.Nullable;
  * @param faultModel the limits on generated faults, and the intended exits; null for none
  * @param window the part of the run that latency, throughput, success and costs describe; null for the load after the
  *     start-up
+ * @param flowControl false if the built-in clients do not limit their requests and retries; null or true if they do
  * @param unset internal: the fields that the user has not set, among those whose default depends on the context
  */
 public record Scenario(
@@ -126,6 +127,7 @@ public record Scenario(
         @Nullable Memory memory,
         @Nullable FaultAssumptions faultModel,
         @Nullable MeasurementWindow window,
+        @Nullable Boolean flowControl,
         @Internal UnsetFields unset) {
 
     private static final int MAX_NODES = NodeKinds.MAX_NODES;
@@ -222,6 +224,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null,

@@ -66,6 +66,7 @@ public final class ScenarioBuilder {
     private @Nullable Preload preload;
     private @Nullable Duration deadline;
     private @Nullable MeasurementWindow window;
+    private @Nullable Boolean flowControl;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -104,6 +105,7 @@ public final class ScenarioBuilder {
         shuffleTies = from.shuffleTies();
         logicalProcesses = from.logicalProcesses();
         runtimeRevision = from.runtimeRevision();
+        flowControl = from.flowControl();
         overrides = from.overrides();
         ignoredSettings = from.ignoredSettings();
         presetNotes = from.presetNotes();
@@ -367,6 +369,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Sets whether the built-in clients limit their requests and retries after a timeout. With the default, null, they do. */
+    public ScenarioBuilder flowControl(@Nullable Boolean isEnabled) {
+        this.flowControl = isEnabled;
+        return this;
+    }
+
     /**
      * Sets the part of the run that latency, throughput, success and costs describe. The default, null, is the load after the
      * start-up.
@@ -451,6 +459,7 @@ public final class ScenarioBuilder {
                 memory,
                 faultModel,
                 window,
+                flowControl,
                 unset);
     }
 }

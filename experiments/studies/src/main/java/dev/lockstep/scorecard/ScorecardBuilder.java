@@ -211,6 +211,7 @@ public final class ScorecardBuilder {
                 .pauses(environment.pauses())
                 .shuffleTies(environment.shuffleTies())
                 .runtimeRevision(environment.runtimeRevision())
+                .flowControl(environment.flowControl())
                 .eventLimitOf(environment)
                 .preload(preloadOfOneGroup())
                 .workload(load);

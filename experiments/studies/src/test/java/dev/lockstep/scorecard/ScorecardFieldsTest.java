@@ -32,6 +32,7 @@ class ScorecardFieldsTest {
                     + " observers: {wakeUp: 0s, callback: 0s}}",
             "pauses={every: 5s, lasts: 10ms}",
             "preload={size: 1MB}",
+            "flowControl=false",
             "runtimeRevision=4");
 
     static final List<String> NOTED = List.of(

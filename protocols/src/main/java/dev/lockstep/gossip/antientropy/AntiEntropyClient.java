@@ -4,6 +4,7 @@ import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 
+import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Answer;
@@ -39,7 +40,7 @@ final class AntiEntropyClient implements Node {
     private final long timeoutNanos;
     private final int replicas;
     private final boolean failsOver;
-    private final int minimumRetries;
+    private final Allowance allowance;
     private final RequestWindow window;
     private final LocalReplicas local;
     private final int home;
@@ -66,8 +67,8 @@ final class AntiEntropyClient implements Node {
         this.local = cluster.places().localReplicas();
         this.home = local.homeOf(context.id(), any -> true, (context.id() - replicas) % replicas);
         this.replica = home;
-        this.minimumRetries = RequestWindow.minimum(context, cluster);
-        this.window = new RequestWindow(minimumRetries, timeoutNanos);
+        this.allowance = Allowance.of(context, cluster);
+        this.window = new RequestWindow(allowance, timeoutNanos);
     }
 
     @Override
@@ -87,6 +88,7 @@ final class AntiEntropyClient implements Node {
     private void onResponse(NodeContext context, int from, Answer answer) {
         Pending ended = pending.remove(answer.operationId());
         hasResponded |= from == replica;
+        allowance.recordResponse(answer.outcome().sizeBytes());
         if (ended != null && ended.replica == from) {
             adjustWindow(context, ended);
         }
@@ -133,7 +135,7 @@ final class AntiEntropyClient implements Node {
      * move together, and overload each replica in turn.
      */
     private void failOver(NodeContext context) {
-        boolean scatters = hasResponded && replicas > 2 && window.isLarge(pending.size());
+        boolean scatters = hasResponded && replicas > 2 && allowance.isExceededBy(pending.size());
         replica = scatters
                 ? (replica + (int) context.drawBetween(Draw.FAILOVER, 1, replicas)) % replicas
                 : nextReplica(context.id());
@@ -161,7 +163,7 @@ final class AntiEntropyClient implements Node {
             period = context.monotonicNanos() / timeoutNanos;
             retries = 0;
         }
-        while (!deferred.isEmpty() && (retries < minimumRetries || window.admits(pending.size()))) {
+        while (!deferred.isEmpty() && (retries < allowance.requests() || window.admits(pending.size()))) {
             Ask oldest = deferred.values().iterator().next();
             deferred.remove(oldest.operationId());
             retries++;
@@ -186,6 +188,7 @@ final class AntiEntropyClient implements Node {
         if (pending.isEmpty()) {
             context.setTimer(AntiEntropyClientTimer.ANSWER, timeoutNanos);
         }
+        allowance.recordRequest(operation.sizeBytes());
         send(context, new Ask(invoke.operationId(), operation));
     }
 

@@ -10,6 +10,7 @@ import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
@@ -30,7 +31,7 @@ import java.util.Set;
  * Base class for eventually consistent key-value stores built on anti-entropy replicas. Subclasses differ in their
  * clients.
  */
-abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, SizedProtocol {
+abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowControlled, SizedProtocol {
 
     @Override
     public Set<OperationKind> operations() {

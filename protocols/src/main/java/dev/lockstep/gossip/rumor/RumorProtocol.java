@@ -15,6 +15,7 @@ import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
@@ -31,7 +32,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The rumor-mongering protocol. Rumors originate from {@link RumorOptions.Seeding} and from clients. */
-public final class RumorProtocol implements Protocol<RumorOptions>, SizedProtocol {
+public final class RumorProtocol implements Protocol<RumorOptions>, FlowControlled, SizedProtocol {
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public RumorProtocol() {}

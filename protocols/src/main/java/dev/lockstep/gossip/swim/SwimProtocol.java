@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
@@ -30,7 +31,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The SWIM protocol. Replicas are members, and clients submit joins, leaves and user events. */
-public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol, SlowRecovery, MixedTransports {
+public final class SwimProtocol implements Protocol<SwimOptions>, FlowControlled, SizedProtocol, SlowRecovery, MixedTransports {
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public SwimProtocol() {}

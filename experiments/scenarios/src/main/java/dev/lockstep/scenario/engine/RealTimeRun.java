@@ -110,6 +110,7 @@ public final class RealTimeRun {
         RealTimeHostBuilder builder = hostBuilder(machinery)
                 .seed(seed)
                 .runtimeRevision(scenario.effectiveRevision())
+                .flowControl(!Boolean.FALSE.equals(scenario.flowControl()))
                 .nodeNames(node -> scenario.cluster().nameOf(node, "node"))
                 .network(components.network())
                 .watchGarbage(instruments.isSampled() && processes == null)

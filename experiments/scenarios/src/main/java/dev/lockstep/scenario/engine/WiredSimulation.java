@@ -179,7 +179,8 @@ record WiredSimulation(
         if (!components.isStepped()) {
             builder.timeLimit(scenario.duration().plus(components.deployment().finalPhase()));
         }
-        builder.runtimeRevision(scenario.effectiveRevision());
+        builder.runtimeRevision(scenario.effectiveRevision())
+                .flowControl(!Boolean.FALSE.equals(scenario.flowControl()));
         Duration restart = scenario.checks().restartFailedAfter();
         if (restart != null) {
             builder.restartFailedAfter(restart);

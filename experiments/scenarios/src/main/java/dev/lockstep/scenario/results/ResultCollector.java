@@ -169,7 +169,7 @@ public final class ResultCollector {
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         addFaultImpacts(result);
-        retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        retryAmplification().ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
         network.tcpRateExcess().ifPresent(factor -> result.measures.putIfAbsent("tcpRateExcess", factor));
         network.busiestRegionLinkNanos()
                 .ifPresent(nanos -> result.measures.putIfAbsent(
@@ -210,11 +210,9 @@ public final class ResultCollector {
         return all;
     }
 
-    private OptionalDouble retryAmplification(Simulation simulation) {
-        boolean isOverloaded = !endsSlowedDown
-                && IntStream.range(0, scenario.nodes())
-                        .anyMatch(node -> simulation.hooks().inboxLength(node) >= RetryStorm.OVERLOADED_INBOX);
-        return isOverloaded
+    private OptionalDouble retryAmplification() {
+        // without a saturated resource, retries are only the symptom of an outage
+        return !endsSlowedDown && measurements.window().costs().endsSaturated()
                 ? RetryStorm.amplification(
                         RetryStorm.intervals(measurements.clientMeasure(), network, scenario.duration(), untilNanos()))
                 : OptionalDouble.empty();

@@ -15,9 +15,6 @@ import java.util.stream.IntStream;
  */
 final class RetryStorm {
 
-    /** A replica with this many waiting messages is overloaded. Without one, retries are only the symptom of an outage. */
-    static final int OVERLOADED_INBOX = 100;
-
     private static final int MAX_INTERVALS = 64;
 
     /** The end of the load is its last quarter, and at least this many intervals. */

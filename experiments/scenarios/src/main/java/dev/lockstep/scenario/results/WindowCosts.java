@@ -34,6 +34,7 @@ public final class WindowCosts {
     private final ModeledNetwork network;
     private final IntToLongFunction cpuNanos;
     private final int replicas;
+    private final FinalSaturation saturation;
     private final @Nullable SpreadCosts spreadCosts;
     private final NavigableSet<Long> faultsNanos = new TreeSet<>();
 
@@ -57,6 +58,12 @@ public final class WindowCosts {
         this.network = run.network();
         this.cpuNanos = cpuNanos;
         this.replicas = run.cluster().replicas();
+        saturation = new FinalSaturation(
+                simulation,
+                network,
+                replicas,
+                bounds.load().startNanos(),
+                bounds.load().endNanos());
         run.plan().faults().faults().forEach(fault -> faultsNanos.add(fault.at().toNanos()));
         nextSampleNanos = run.cluster().clients() == 0
                 ? Availability.NEVER
@@ -79,10 +86,15 @@ public final class WindowCosts {
         Long faultNanos = totals == null ? faultsNanos.higher(nowNanos) : null;
         nextSampleNanos =
                 Math.min(bounds.nextChangeNanos(nowNanos), Objects.requireNonNullElse(faultNanos, Availability.NEVER));
+        nextSampleNanos = Math.min(nextSampleNanos, saturation.sample());
         if (spreadCosts != null) {
             spreadCosts.add(nowNanos, counters());
             nextSampleNanos = Math.min(nextSampleNanos, spreadCosts.nextSampleNanos(nowNanos));
         }
+    }
+
+    boolean endsSaturated() {
+        return saturation.isSaturated();
     }
 
     private SpreadCosts.Counters counters() {

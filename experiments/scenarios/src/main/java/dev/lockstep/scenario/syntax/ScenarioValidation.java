@@ -10,8 +10,10 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.ReplicaEvent;
 import dev.lockstep.replication.ReplicationProtocol;
@@ -79,6 +81,7 @@ public final class ScenarioValidation {
         checkLiveness(scenario);
         checkWorkloadTimes(scenario);
         checkWindow(scenario);
+        checkFlowControl(scenario);
         checkGroups(scenario);
         MachineValidation.check(scenario);
         checkPreload(scenario, deployment);
@@ -119,6 +122,22 @@ public final class ScenarioValidation {
             throw new IllegalArgumentException(
                     "faults must not contain roundPartitions with protocol=" + scenario.protocol()
                             + ": its messages are segments of sockets, which show no round; use partition instead");
+        }
+    }
+
+    private static void checkFlowControl(Scenario scenario) {
+        Boolean isEnabled = scenario.flowControl();
+        if (isEnabled == null) {
+            return;
+        }
+        if (!(Protocols.named(scenario.protocol()) instanceof FlowControlled protocol
+                && protocol.hasFlowControl(scenario.options()))) {
+            throw new IllegalArgumentException("flowControl=" + isEnabled + " must not be set with protocol="
+                    + scenario.protocol() + " and these options: it applies only to built-in clients that retry");
+        }
+        if (isEnabled && !RuntimeFeature.FLOW_CONTROL.isIn(scenario.effectiveRevision())) {
+            throw new IllegalArgumentException("flowControl=true must not be set with runtimeRevision="
+                    + scenario.effectiveRevision() + ", which has no flow control");
         }
     }
 

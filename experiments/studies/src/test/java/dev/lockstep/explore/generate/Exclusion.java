@@ -51,6 +51,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "memory",
                     "overrides.memory"),
             of(ANY, "limits what is generated", "faultModel"),
+            of(ANY, "without it, retries can overload a correct cluster for ever", "flowControl"),
             of(ANY, "only repeats the runs of earlier releases", "runtimeRevision"),
             of(ANY, "follows from the keys that are generated", "routing"),
             of(ANY, "changes only timing, which slow faults and overrides vary", "costs", "disk", "process"),

@@ -1,0 +1,86 @@
+package dev.lockstep.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.lockstep.measure.OperationCounts;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FlowControlTest {
+    private static final String STORM = "retryAmplification";
+
+    private static final String LARGE_VALUES = """
+            nodes: 4
+            clients: 5
+            network: {bandwidth: {rate: 100Mbps}}
+            workload: {openLoop: {rate: 20, operations: {readShare: 0, valueSize: 100kB}}}
+            faults: [partition: {groups: [[0, 1], [2, 3]], at: 5s, lasts: 10s}]
+            duration: 50s
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
+    void aBacklogOfLargeValuesDrains(String protocol) {
+        RunResult result = run(LARGE_VALUES + protocol);
+
+        assertThat(result.operations().pending()).isLessThan(5);
+        assertThat(result.measures()).doesNotContainKey(STORM);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
+    void withoutFlowControlItCausesAStormAtTheNic(String protocol) {
+        assertThat(run(LARGE_VALUES + protocol, "flowControl=false", "workload.openLoop.rate=30")
+                        .measures())
+                .containsKey(STORM);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "protocol: raft, options: {giveUpAfter: 800ms}, workload: {openLoop: {rate: 50}}",
+                "protocol: raft, options: {giveUpAfter: 50ms}, workload: {openLoop: {rate: 1}}",
+                "protocol: raft, options: {giveUpAfter: 1s}, workload: {closedLoop: {thinkTime: 500ms}}",
+                "protocol: pbft, options: {clients: {giveUpAfter: 800ms}}, workload: {openLoop: {rate: 50}}",
+                "protocol: pbft, options: {clients: {giveUpAfter: 800ms}}, workload: {closedLoop: {thinkTime: 500ms}}"
+            })
+    void clientsThatGiveUpBeforeTheirFirstRetryFindTheNewLeader(String fields) {
+        String yaml = "{nodes: 4, clients: 1, faults: [crash: {node: leader, at: 5s}], " + fields + "}";
+        OperationCounts early = run(yaml, "duration=20s").operations();
+        OperationCounts late = run(yaml, "duration=30s").operations();
+
+        assertThat(early.abandoned()).isPositive();
+        assertThat(late.succeeded()).isGreaterThan(early.succeeded());
+        assertThat(late.abandoned()).isEqualTo(early.abandoned());
+    }
+
+    @Test
+    void anOutageWithABusyDiskIsNoStorm() {
+        RunResult result = run(
+                "{protocol: raft, nodes: 3, clients: 4, disk: {fsync: 20ms}, workload: {openLoop: {rate: 200, operations: {readShare: 0}}},"
+                        + " faults: [partition: {groups: [[0, 1, 2, 3], [4, 5, 6]], at: 5s, lasts: 15s}], options: {searchInterval: 5ms}, duration: 20s}");
+
+        assertThat(result.operations().pending()).isGreaterThan(1000);
+        assertThat(result.measures()).doesNotContainKey(STORM);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{preset: etcd-3.5, flowControl: false}",
+                "{protocol: raft, runtimeRevision: 4, flowControl: true}"
+            })
+    void aSettingThatWouldHaveNoEffectIsRejected(String yaml) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Scenario.fromYaml(yaml))
+                .withMessageContaining("flowControl=")
+                .withMessageContaining("must not be set");
+    }
+
+    private static RunResult run(String yaml, String... assignments) {
+        return Runner.run(ScenarioTree.parse(yaml).with(List.of(assignments)).bind(), 1);
+    }
+}
