@@ -33,7 +33,7 @@ class AvailabilityOfRunsTest {
     void theMainJobAgreesWithItsOperationHistory() {
         HistoryRecorder recorder = new HistoryRecorder();
         Scenario scenario = ScenarioTree.of(new RaftAcrossRegions().scenario())
-                .with(List.of("workload.openLoop.rate=" + SampleSize.either(400, 2_000)))
+                .with(List.of("workload.openLoop.rate=" + SampleSize.either(400, 1_000)))
                 .bind();
         RunResult result = Runner.prepare(scenario, 1, List.of(recorder)).execute(ProgressListener.NONE);
         double[] responses = recorder.history().entries().stream()

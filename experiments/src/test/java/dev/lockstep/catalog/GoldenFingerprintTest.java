@@ -28,7 +28,7 @@ class GoldenFingerprintTest {
                 .duration(Duration.ofSeconds(155))
                 .build();
 
-        assertThat(fingerprints(scenario, 1)).containsExactly("610948d808efdc1b");
+        assertThat(fingerprints(scenario, 1)).containsExactly("1b6302eabe6a00bd");
     }
 
     @Test

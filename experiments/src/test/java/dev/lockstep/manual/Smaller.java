@@ -18,7 +18,7 @@ final class Smaller {
             new Change("sweep .* --until ", "duration=8s", "duration=6s"),
             new Change("", "nodes=5,101,1001", "nodes=3,5"),
             new Change("", "nodes=4,7,16,31,64", "nodes=4,5"),
-            new Change("", "nodes=3,5,7 --set network.loss=0,0.01,0.05", "nodes=3,5 --set network.loss=0,0.01"),
+            new Change("", "nodes=3,5(,7)? --set network.loss=0,0.01,0.05", "nodes=3,5 --set network.loss=0,0.01"),
             new Change("", "nodes=1001", "nodes=21"),
             new Change("", "duration=[23]0s", "duration=6s"),
             new Change("", "arrivals=10000000", "arrivals=2000"),

@@ -86,7 +86,7 @@ class NotebookTest {
     @Test
     void theFirstSimulationRunsAndShowsItsPictures() {
         Notebook notebook = Notebook.named("first-simulation.ipynb");
-        // a twentieth of the load makes it quick
+        // a tenth of the load makes it quick
         String fewerOperations =
                 "scenario = ScenarioTree.of(scenario).with(List.of(\"workload.openLoop.rate=100\")).bind();";
 

@@ -59,6 +59,7 @@ public final class ModeledNetwork implements Network {
     private final CongestionControl congestionControl;
     private final @Nullable WindowWaits windows;
     private final LossyLinkMeter lossyLinks;
+    private final ShadowWindows shadows;
 
     /** Whether the links themselves stand for TCP connections. */
     private final boolean isReliable;
@@ -143,6 +144,7 @@ public final class ModeledNetwork implements Network {
                 ? new WindowedStream.Shared(congestionControl, timing, bandwidth, windows)
                 : null;
         this.lossyLinks = new LossyLinkMeter(delays, config.burstLoss(), cluster.size());
+        this.shadows = new ShadowWindows(config, delays, timing, cluster);
         this.socketTransports =
                 () -> new InOrderTransport(pipeline, new RetransmissionTiming(delays, NO_RETRANSMISSION));
         this.transports = () -> switch (config.ordering()) {
@@ -195,6 +197,21 @@ public final class ModeledNetwork implements Network {
     public OptionalDouble tcpRateExcess() {
         double excess = lossyLinks.excess();
         return excess > 0 ? OptionalDouble.of(excess) : OptionalDouble.empty();
+    }
+
+    /**
+     * Returns the estimated delays that congestion control would have added to the messages of an interval.
+     *
+     * @param ofClients whether to return those from and to clients, or those between replicas
+     */
+    @Internal
+    public List<OmittedDelays.Bucket> omittedDelays(boolean ofClients, double fromSeconds, double untilSeconds) {
+        return OmittedDelays.sum(
+                lanes.stream()
+                        .map(one -> ofClients ? one.clientDelays : one.replicaDelays)
+                        .toList(),
+                fromSeconds,
+                untilSeconds);
     }
 
     /**
@@ -434,6 +451,8 @@ public final class ModeledNetwork implements Network {
                 ? new Backpressure(nics, downstream, connections, this::send)
                 : null;
         private final Shaper shaper = new Shaper(limits, this::enqueue);
+        private final OmittedDelays clientDelays = new OmittedDelays();
+        private final OmittedDelays replicaDelays = new OmittedDelays();
         private @Nullable Flight flight;
         private long[] clientMessages = {};
 
@@ -500,9 +519,19 @@ public final class ModeledNetwork implements Network {
                 transport.carry(transmission, current);
             } else {
                 transport.carry(transmission, current);
-                if (lossyLinks.counts(current) && (isReliable || transmission.message() instanceof SocketMessage)) {
-                    lossyLinks.record(current);
+                if (isReliable || transmission.message() instanceof SocketMessage) {
+                    compareWithTcp(current);
                 }
+            }
+        }
+
+        private void compareWithTcp(Flight passed) {
+            if (lossyLinks.counts(passed)) {
+                lossyLinks.record(passed);
+            }
+            if (shadows.counts(passed)) {
+                shadows.record(
+                        passed, Math.max(passed.from(), passed.to()) < firstClient ? replicaDelays : clientDelays);
             }
         }
 

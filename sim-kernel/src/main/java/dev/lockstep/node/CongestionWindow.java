@@ -10,7 +10,9 @@ public final class CongestionWindow {
     /** The payload of a full packet: an MTU of 1,500 bytes, less the IP and TCP headers with timestamps. */
     public static final int PACKET_BYTES = 1_448;
 
-    private static final int INITIAL = 10;
+    /** The window of a new connection (RFC 6928). */
+    public static final int INITIAL_PACKETS = 10;
+
     private static final int MIN_THRESHOLD = 2;
     private static final double CUBIC_C = 0.4;
     private static final double CUBIC_BETA = 0.7;
@@ -19,7 +21,7 @@ public final class CongestionWindow {
     private static final double CUBIC_ALPHA = 3 * (1 - CUBIC_BETA) / (1 + CUBIC_BETA);
 
     private final boolean isCubic;
-    private double size = INITIAL;
+    private double size = INITIAL_PACKETS;
     private double threshold = Double.POSITIVE_INFINITY;
 
     /** The most packets in flight in the current round trip, and how many of them are still unacknowledged. */
@@ -48,6 +50,19 @@ public final class CongestionWindow {
         double root = Math.sqrt(roundTripSeconds / loss);
         double cubic = 1.054 * root * Math.sqrt(root);
         return Math.max(reno, cubic) * PACKET_BYTES / roundTripSeconds;
+    }
+
+    /** Returns the number of packets that may be in flight. */
+    public double packets() {
+        return Math.floor(size);
+    }
+
+    /** Makes this the window of a new connection, without allocation. The first loss initializes the other fields. */
+    public void reconnect() {
+        size = INITIAL_PACKETS;
+        threshold = Double.POSITIVE_INFINITY;
+        peakRemaining = 0;
+        plateau = 0;
     }
 
     /** Returns whether another packet may be sent. */
@@ -107,7 +122,7 @@ public final class CongestionWindow {
             updatedNanos += idleNanos;
             threshold = Math.max(threshold, 0.75 * size);
             int halvings = (int) Math.min(Long.SIZE, idleNanos / timeoutNanos);
-            size = Math.max(Math.min(size, INITIAL), Math.scalb(size, -halvings));
+            size = Math.max(Math.min(size, INITIAL_PACKETS), Math.scalb(size, -halvings));
         }
     }
 }

@@ -90,6 +90,10 @@ public final class NoteText {
             case ABOVE_TCP_RATE ->
                 "congestion control would limit a lossy link" + runs + ", which carried up to " + value
                         + " times what loss-based TCP sustains; set network.congestionControl=CUBIC";
+            case OMITTED_CONGESTION ->
+                "latency and throughput may be optimistic" + runs
+                        + ": TCP would delay this traffic with slow start, or with lost or late packets;"
+                        + " set network.congestionControl=CUBIC";
             case FULL_QUEUE ->
                 "a full NIC queue dropped " + upTo + ReportNumbers.counted(count, "message") + runs
                         + ", which only the protocol can resend; to buffer bursts, raise " + subject;

@@ -33,6 +33,7 @@ public record RunNote(Kind kind, String subject, double value) {
         CROSSED_LIMIT,
         RETRY_STORM,
         ABOVE_TCP_RATE,
+        OMITTED_CONGESTION,
         /** The subject is the queue, and the value is the number of dropped messages. */
         FULL_QUEUE,
         UNMATCHED_LOG_EVENT,

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.FormerValue;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
@@ -188,6 +189,7 @@ public final class ScenarioBuilder {
     /** Sets the topology and link model. The default is {@link NetworkConfig#defaults}. */
     public ScenarioBuilder network(NetworkConfig network) {
         this.network = network;
+        unset = unset.without("network");
         return this;
     }
 
@@ -263,6 +265,7 @@ public final class ScenarioBuilder {
     /** Replaces the faults at fixed times. By default there are none. */
     public ScenarioBuilder faults(FaultPlan faults) {
         this.faults = faults;
+        unset = unset.without("faults");
         return this;
     }
 
@@ -396,6 +399,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Declares what fields were in earlier runtime revisions. A field that is set afterwards has its value in all revisions. */
+    @Internal
+    public ScenarioBuilder formerly(FormerValue... values) {
+        return unset(unset.withFormer(List.of(values)));
+    }
+
     /**
      * Builds and validates the scenario.
      *
@@ -405,6 +414,7 @@ public final class ScenarioBuilder {
     public Scenario build() {
         Scenario scenario = unvalidated();
         return PresetSource.hasOtherRevision(scenario)
+                        || !unset.assignmentsFor(scenario.effectiveRevision()).isEmpty()
                 ? ScenarioTree.of(scenario).bind()
                 : scenario.validated();
     }

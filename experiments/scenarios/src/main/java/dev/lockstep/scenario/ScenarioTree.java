@@ -146,7 +146,18 @@ public final class ScenarioTree {
      */
     @Internal
     public ScenarioTree asOfRelease(int latestRevision) {
-        return new ScenarioTree(root, file, unset, latestRevision);
+        return new ScenarioTree(root, file, unset, latestRevision).withFormerValues();
+    }
+
+    /** Returns the tree of a built-in scenario as it was in a runtime revision, except for the fields that have been assigned. */
+    @Internal
+    public ScenarioTree withValuesOf(int revision) {
+        List<String> assignments = unset == null ? List.of() : unset.assignmentsFor(revision);
+        return assignments.isEmpty() ? this : with(assignments);
+    }
+
+    private ScenarioTree withFormerValues() {
+        return withValuesOf(Math.min(release, root.path(REVISION).asInt(release)));
     }
 
     /** Returns the runtime revision that applies if the fields set none. */
@@ -243,8 +254,7 @@ public final class ScenarioTree {
             }
             Presets.unset(changed, field.path());
             field.applyTo(changed);
-            stillUnset =
-                    stillUnset == null ? null : stillUnset.without(field.path().get(0));
+            stillUnset = stillUnset == null ? null : stillUnset.without(String.join(".", field.path()));
             if (!Suggestions.isSameName(changed.path(PROTOCOL).asText(), before.asText())) {
                 // the options and actions of one protocol do not apply to another
                 changed.remove(OPTIONS);
@@ -253,7 +263,7 @@ public final class ScenarioTree {
                 stillUnset = stillUnset == null ? null : stillUnset.withSource(null);
             }
         }
-        return new ScenarioTree(changed, file, stillUnset, release);
+        return new ScenarioTree(changed, file, stillUnset, release).withFormerValues();
     }
 
     /** Returns a tree in which these administrative actions replace both the listed and the randomly generated ones. */
@@ -288,7 +298,7 @@ public final class ScenarioTree {
      */
     public Scenario bind() {
         try {
-            ScenarioTree located = withRevisionOfRelease().withoutLocations();
+            ScenarioTree located = withFormerValues().withRevisionOfRelease().withoutLocations();
             return located.withoutPreset().bindExpanded(located.presetSource());
         } catch (InvalidInputException e) {
             throw e;

@@ -22,6 +22,7 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,12 +117,27 @@ public record StoredSweep(
      * @throws InvalidInputException if the plan is a shard that could not be merged
      */
     static StoredSweep of(SweepPlan plan) {
-        JsonNode base = plan.base().toSelfContainedJson();
+        JsonNode base = commonBase(plan).toSelfContainedJson();
         JsonNode redacted = Presets.redacted(base, presetName(base, plan.axes()));
         if (!plan.shard().equals(Shard.WHOLE)) {
             plan.cells().forEach(cell -> requireSameFields(cell, plan.base(), base, redacted));
         }
         return of(plan, redacted);
+    }
+
+    /** Returns the base with the values that a built-in scenario has in the revision of the cells, because files store only one. */
+    private static ScenarioTree commonBase(SweepPlan plan) {
+        IntSummaryStatistics revisions = plan.cells().stream()
+                .mapToInt(cell -> cell.scenario().effectiveRevision())
+                .summaryStatistics();
+        ScenarioTree latest = plan.base().withValuesOf(revisions.getMax());
+        if (!plan.shard().equals(Shard.WHOLE)
+                && !latest.toJson()
+                        .equals(latest.withValuesOf(revisions.getMin()).toJson())) {
+            throw new InvalidInputException("with --shard, runtimeRevision must not vary from " + revisions.getMin()
+                    + " to " + revisions.getMax() + ", because this built-in scenario differs between them");
+        }
+        return latest;
     }
 
     /** A merge rebuilds the cells from the stored base, which lacks the parts of its settings that cannot be read alone. */

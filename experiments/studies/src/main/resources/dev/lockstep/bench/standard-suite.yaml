@@ -889,7 +889,7 @@ cases:
 
   - name: raft-5-regions
     category: scale
-    description: the run of raft-across-regions, 2,000 operations/s with three faults; 10 min
+    description: five servers in five regions, 2,000 operations/s with three faults; 10 min
     alone: true
     scenario:
       protocol: raft

@@ -29,8 +29,14 @@ public final class UnsetFields {
     private final Set<String> names;
     private final Set<String> automatic;
     private final @Nullable ObjectNode source;
+    private final List<FormerValue> former;
 
-    private UnsetFields(Collection<String> names, Collection<String> automatic, @Nullable ObjectNode source) {
+    private UnsetFields(
+            Collection<String> names,
+            Collection<String> automatic,
+            @Nullable ObjectNode source,
+            List<FormerValue> former) {
+        this.former = List.copyOf(former);
         this.source = source;
         this.names = Collections.unmodifiableSet(new TreeSet<>(names));
         this.automatic = Collections.unmodifiableSet(new TreeSet<>(automatic));
@@ -38,7 +44,7 @@ public final class UnsetFields {
 
     /** Returns unset fields that mean the same as their default. They affect neither equality nor serialization. */
     public static UnsetFields of(String... names) {
-        return new UnsetFields(List.of(names), List.of(), null);
+        return new UnsetFields(List.of(names), List.of(), null, List.of());
     }
 
     /**
@@ -46,7 +52,7 @@ public final class UnsetFields {
      * {@value #AUTO}.
      */
     public static UnsetFields automatic(String... names) {
-        return new UnsetFields(List.of(), List.of(names), null);
+        return new UnsetFields(List.of(), List.of(names), null, List.of());
     }
 
     /** Returns the names of the fields of a record class that accept {@value #AUTO}. */
@@ -62,33 +68,48 @@ public final class UnsetFields {
         return names.contains(name) || automatic.contains(name);
     }
 
-    /** Returns a copy in which {@code name} is set. */
-    public UnsetFields without(String name) {
+    /** Returns a copy in which a field is set. The path is its name, or leads to a part of it. */
+    public UnsetFields without(String path) {
+        String name = path.contains(".") ? path.substring(0, path.indexOf('.')) : path;
         return new UnsetFields(
                 names.stream().filter(other -> !other.equals(name)).toList(),
                 automatic.stream().filter(other -> !other.equals(name)).toList(),
-                source);
+                source,
+                former.stream().filter(value -> !value.overlaps(path)).toList());
     }
 
     /** Returns a copy in which {@code name} is reset to {@value #AUTO}. */
     public UnsetFields withAutomatic(String name) {
         return new UnsetFields(
-                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source);
+                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former);
     }
 
     /** Returns a copy that has the automatic fields of {@code other} instead of its own. */
     public UnsetFields withAutomaticOf(UnsetFields other) {
-        return new UnsetFields(names, other.automatic, source);
+        return new UnsetFields(names, other.automatic, source, former);
     }
 
     /** Returns a copy that holds the fields as the user wrote them. They affect neither equality nor serialization. */
     public UnsetFields withSource(@Nullable ObjectNode written) {
-        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy());
+        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former);
     }
 
     /** Returns a copy of the argument of {@link #withSource}, or null. */
     public @Nullable ObjectNode source() {
         return source == null ? null : source.deepCopy();
+    }
+
+    /** Returns a copy with fields that follow the runtime revision until they are set. They affect neither equality nor serialization. */
+    public UnsetFields withFormer(List<FormerValue> values) {
+        return new UnsetFields(names, automatic, source, values);
+    }
+
+    /** Returns the assignments that give the unset fields the values that they had in a runtime revision. */
+    public List<String> assignmentsFor(int revision) {
+        return former.stream()
+                .filter(value -> revision <= value.lastRevision())
+                .map(value -> value.path() + "=" + value.value())
+                .toList();
     }
 
     Set<String> automaticNames() {

@@ -175,6 +175,8 @@ public final class ResultCollector {
                 .ifPresent(nanos -> result.measures.putIfAbsent(
                         "regionLinkMaxShare", Math.min(1, nanos / Math.max(1.0, (double) endNanos))));
         new CaveatCollector(scenario, measurements, roles, endNanos).addTo(result);
+        OmittedCongestion.note(scenario, network, result.window, result.measures)
+                .ifPresent(result.caveats::add);
         result.operationsByKind = clients.kinds();
         result.loadSteps = measurements.loadSteps();
         result.slowestOperations = clients.slowest().stream()

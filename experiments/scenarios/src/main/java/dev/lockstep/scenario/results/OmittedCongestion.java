@@ -1,0 +1,120 @@
+package dev.lockstep.scenario.results;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.network.OmittedDelays.Bucket;
+import dev.lockstep.scenario.RunNote;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WindowResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the delays that a network without congestion control omits could change latency or throughput by a factor of
+ * 1.5. The limits have a margin, because the delays are estimates and add up over the hops of a request.
+ * docs/evidence/validation-tcp.md has the error rates.
+ */
+final class OmittedCongestion {
+
+    /** The median is at risk if the average request would wait for this fraction of it. */
+    private static final double OF_MEDIAN = 0.25;
+
+    /** The p99 is at risk if {@link #TAIL_REQUESTS} of the requests would wait for this fraction of it. */
+    private static final double OF_P99 = 1.0 / 3;
+
+    private static final double TAIL_REQUESTS = 0.001;
+
+    /** A protocol with such a metric responds before it replicates, so links between replicas delay only that metric. */
+    private static final List<String> SPREAD_SECONDS =
+            List.of("writeSpreadMedianSeconds", "userEventMedianSeconds", "lastDeliverySeconds", "tLastSeconds");
+
+    /** A delay, and how often a request would meet it on average. */
+    private record Delay(double nanos, double perRequest) {}
+
+    private OmittedCongestion() {}
+
+    /** Returns the note for a run, unless it has none or the more specific one about {@code tcpRateExcess}. */
+    static Optional<RunNote> note(
+            Scenario scenario, ModeledNetwork network, @Nullable WindowResult window, Map<String, Number> metrics) {
+        return window != null && !metrics.containsKey("tcpRateExcess") && matters(scenario, network, window, metrics)
+                ? Optional.of(new RunNote(RunNote.Kind.OMITTED_CONGESTION, "", 0))
+                : Optional.empty();
+    }
+
+    private static boolean matters(
+            Scenario scenario, ModeledNetwork network, WindowResult window, Map<String, Number> metrics) {
+        LatencySummary latency = window.requests().latency();
+        if (latency.count() == 0 || window.untilSeconds() <= window.fromSeconds()) {
+            return false;
+        }
+        List<Delay> ofClients = delays(scenario, network, window, true);
+        List<Delay> ofReplicas = delays(scenario, network, window, false);
+        Optional<Number> spread = SPREAD_SECONDS.stream()
+                .map(metrics::get)
+                .filter(Objects::nonNull)
+                .findFirst();
+        List<Delay> ofRequests = spread.isPresent()
+                ? ofClients
+                : Stream.concat(ofClients.stream(), ofReplicas.stream()).toList();
+        return movesMedian(ofRequests, latency.p50Millis() * NANOS_PER_MILLI)
+                || movesTail(ofRequests, latency.p99Millis() * NANOS_PER_MILLI)
+                || spread.map(seconds -> movesMedian(ofReplicas, seconds.doubleValue() * NANOS_PER_SECOND))
+                        .orElseGet(() -> addsToBacklog(scenario, network, window));
+    }
+
+    /** A cluster that falls behind its load never makes up for a stall, even one before the window. */
+    private static boolean addsToBacklog(Scenario scenario, ModeledNetwork network, WindowResult window) {
+        LatencySummary latency = window.requests().latency();
+        double served = window.requests().operationsPerSecond() * (window.untilSeconds() - window.fromSeconds());
+        double stalledNanos = network.omittedDelays(false, 0, window.untilSeconds()).stream()
+                .mapToDouble(bucket ->
+                        Math.min(bucket.delayNanos() * bucket.messages(), bucket.linkSeconds() * NANOS_PER_SECOND))
+                .sum();
+        boolean fallsBehind = window.requests().operations().succeeded() - served > 2 * Math.sqrt(served);
+        return fallsBehind
+                && stalledNanos / copies(scenario) / scenario.groups()
+                        > OF_MEDIAN * latency.p50Millis() * NANOS_PER_MILLI;
+    }
+
+    /** Returns the number of late copies of a message that make a quorum late. */
+    private static int copies(Scenario scenario) {
+        return Math.max(1, scenario.nodes() / scenario.groups() / 2);
+    }
+
+    private static List<Delay> delays(
+            Scenario scenario, ModeledNetwork network, WindowResult window, boolean ofClients) {
+        int copies = ofClients ? 1 : copies(scenario);
+        return network.omittedDelays(ofClients, window.fromSeconds(), window.untilSeconds()).stream()
+                .map(bucket -> new Delay(bucket.delayNanos(), perRequest(bucket, window, scenario.groups()) / copies))
+                .toList();
+    }
+
+    /** A message delays one request, or as a batch all that reached its group since the previous message. */
+    private static double perRequest(Bucket bucket, WindowResult window, int groups) {
+        return Math.max(
+                bucket.messages() / window.requests().latency().count(),
+                bucket.linkSeconds() / (window.untilSeconds() - window.fromSeconds()) / groups);
+    }
+
+    private static boolean movesMedian(List<Delay> delays, double medianNanos) {
+        double addedNanos = delays.stream()
+                .mapToDouble(delay -> Math.min(delay.nanos, medianNanos) * delay.perRequest)
+                .sum();
+        return addedNanos > OF_MEDIAN * medianNanos;
+    }
+
+    private static boolean movesTail(List<Delay> delays, double p99Nanos) {
+        double fraction = delays.stream()
+                .filter(delay -> delay.nanos >= OF_P99 * p99Nanos)
+                .mapToDouble(Delay::perRequest)
+                .sum();
+        return fraction >= TAIL_REQUESTS;
+    }
+}
