@@ -144,7 +144,7 @@ public final class ModeledNetwork implements Network {
                 ? new WindowedStream.Shared(congestionControl, timing, bandwidth, windows)
                 : null;
         this.lossyLinks = new LossyLinkMeter(delays, config.burstLoss(), cluster.size());
-        this.shadows = new ShadowWindows(config, delays, timing, cluster);
+        this.shadows = new ShadowWindows(config, delays, timing, cluster, connections.count());
         this.socketTransports =
                 () -> new InOrderTransport(pipeline, new RetransmissionTiming(delays, NO_RETRANSMISSION));
         this.transports = () -> switch (config.ordering()) {
@@ -520,18 +520,20 @@ public final class ModeledNetwork implements Network {
             } else {
                 transport.carry(transmission, current);
                 if (isReliable || transmission.message() instanceof SocketMessage) {
-                    compareWithTcp(current);
+                    compareWithTcp(transmission, current);
                 }
             }
         }
 
-        private void compareWithTcp(Flight passed) {
+        private void compareWithTcp(Transmission transmission, Flight passed) {
             if (lossyLinks.counts(passed)) {
                 lossyLinks.record(passed);
             }
             if (shadows.counts(passed)) {
                 shadows.record(
-                        passed, Math.max(passed.from(), passed.to()) < firstClient ? replicaDelays : clientDelays);
+                        passed,
+                        connections.indexOf(transmission.message()),
+                        Math.max(passed.from(), passed.to()) < firstClient ? replicaDelays : clientDelays);
             }
         }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShadowWindows {
 
-    /** A sender has up to this many windows for replicas, and as many for clients. */
+    /** A sender has up to this many windows for replicas, and as many for clients, for each kind of connection. */
     private static final int MAX_SLOTS = 8;
 
     /** Larger clusters have fewer windows per sender. */
@@ -25,6 +25,7 @@ final class ShadowWindows {
     private final ShadowWindow.Shared shared;
     private final int firstClient;
     private final int slots;
+    private final int connections;
 
     /** Time is divided into intervals of 2 to this power of nanoseconds, at least the longest round trip. */
     private final int intervalBits;
@@ -34,7 +35,9 @@ final class ShadowWindows {
 
     private final @Nullable ShadowWindow[] @Nullable [] windows;
 
-    ShadowWindows(NetworkConfig config, LinkDelays delays, RetransmissionTiming timing, Cluster cluster) {
+    ShadowWindows(
+            NetworkConfig config, LinkDelays delays, RetransmissionTiming timing, Cluster cluster, int connections) {
+        this.connections = connections;
         Bandwidth nic = config.bandwidth();
         this.shared = new ShadowWindow.Shared(
                 delays,
@@ -67,17 +70,17 @@ final class ShadowWindows {
         return begins;
     }
 
-    void record(Flight flight, OmittedDelays omitted) {
+    void record(Flight flight, int connection, OmittedDelays omitted) {
         if (flight.lossReason() != DropReason.LOSS) {
             // a partition stops the link in both models
             return;
         }
         @Nullable ShadowWindow[] ofSender = windows[flight.from()];
         if (ofSender == null) {
-            ofSender = new ShadowWindow[2 * slots];
+            ofSender = new ShadowWindow[2 * slots * connections];
             windows[flight.from()] = ofSender;
         }
-        int slot = (flight.to() & (slots - 1)) + (flight.to() < firstClient ? 0 : slots);
+        int slot = 2 * slots * connection + (flight.to() & (slots - 1)) + (flight.to() < firstClient ? 0 : slots);
         ShadowWindow window = ofSender[slot];
         if (window == null) {
             window = new ShadowWindow(shared);
