@@ -111,6 +111,8 @@ class ForwardingTest {
             new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
             new Exemption("WindowedStream.Packet\\..*", "has parts of several messages, and does not stand in for one"),
             new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),
+            new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
+            new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),
             new Exemption("Contradiction.onStore .*", "alters messages only"),
             new Exemption("ObservedValuesModel.narrowedTo .*", "is already narrowed"),
             new Exemption("JfrGcMeter.(awaitAll|close) .*", "the beans are synchronous and hold no resource"));

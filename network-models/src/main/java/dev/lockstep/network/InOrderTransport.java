@@ -6,6 +6,7 @@ import dev.lockstep.host.Transmission;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * A reliable, ordered stream between each pair of nodes, like TCP. Lost or corrupted messages are retransmitted, and
@@ -47,6 +48,8 @@ final class InOrderTransport implements Transport {
 
     /** The streams in loss recovery, by {@link #key}. */
     private final Map<Long, LossRecovery> recoveries = new TreeMap<>();
+
+    private BiConsumer<Integer, Integer> breakListener = (from, to) -> {};
 
     InOrderTransport(LinkPipeline pipeline, RetransmissionTiming timing) {
         this.pipeline = pipeline;
@@ -109,6 +112,11 @@ final class InOrderTransport implements Transport {
     }
 
     @Override
+    public void onBreak(BiConsumer<Integer, Integer> listener) {
+        breakListener = listener;
+    }
+
+    @Override
     public long settlingNanos(long outageNanos) {
         return timing.attempts() == 0 ? 0 : timing.settlingNanos(outageNanos);
     }
@@ -123,6 +131,7 @@ final class InOrderTransport implements Transport {
     void breakConnection(LossRecovery recovery) {
         end(recovery.from(), recovery.to());
         end(recovery.to(), recovery.from());
+        breakListener.accept(recovery.from(), recovery.to());
     }
 
     private void end(int from, int to) {

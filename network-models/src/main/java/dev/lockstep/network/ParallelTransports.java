@@ -5,7 +5,12 @@ import dev.lockstep.protocol.Connections;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Gives each of a protocol's {@link Connections} its own transport over the same links. A crash or reset closes all of them. */
+/**
+ * Gives each of a protocol's {@link Connections} its own transport over the same links.
+ *
+ * <p>A crash or reset closes all connections between two nodes. So does an outage that breaks one, because each has a
+ * keepalive in etcd. Otherwise a node could respond to a new connection on an old one that is about to drop its messages.
+ */
 final class ParallelTransports implements Transport {
 
     private final Connections connections;
@@ -14,6 +19,9 @@ final class ParallelTransports implements Transport {
     private ParallelTransports(Connections connections, Supplier<Transport> factory) {
         this.connections = connections;
         this.transports = Stream.generate(factory).limit(connections.count()).toArray(Transport[]::new);
+        for (Transport transport : transports) {
+            transport.onBreak(this::reset);
+        }
     }
 
     static Transport of(Connections connections, Supplier<Transport> factory) {

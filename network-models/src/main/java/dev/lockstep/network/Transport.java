@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.host.Transmission;
+import java.util.function.BiConsumer;
 
 /** Delivers messages over a lossy link. */
 interface Transport {
@@ -15,6 +16,9 @@ interface Transport {
     default boolean reset(int node, int peer) {
         return false;
     }
+
+    /** Sets the listener for the two nodes of a connection that has exhausted its retransmissions. */
+    default void onBreak(BiConsumer<Integer, Integer> listener) {}
 
     /** Returns how long messages can remain delayed after an outage of this length ends. */
     default long settlingNanos(long outageNanos) {

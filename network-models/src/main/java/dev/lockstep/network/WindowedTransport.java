@@ -6,6 +6,7 @@ import dev.lockstep.random.Mix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Adds congestion control to an {@link InOrderTransport}, with a {@link WindowedStream} for each directed pair of nodes. */
 final class WindowedTransport implements Transport {
@@ -47,6 +48,11 @@ final class WindowedTransport implements Transport {
     public boolean reset(int node, int peer) {
         boolean lostInFlight = packets.reset(node, peer);
         return close(node, peer, DropReason.LOSS) || lostInFlight;
+    }
+
+    @Override
+    public void onBreak(BiConsumer<Integer, Integer> listener) {
+        packets.onBreak(listener);
     }
 
     @Override

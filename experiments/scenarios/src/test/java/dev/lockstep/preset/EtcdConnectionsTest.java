@@ -9,6 +9,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,26 @@ class EtcdConnectionsTest {
 
         assertPassedExcept(result, "recovery");
         assertThat(sent(result, "Rejected")).isBetween(1L, 3L);
+    }
+
+    /** The member has held its clients' writes, and forwards them as soon as any connection reveals the leader. */
+    @Tag("ci")
+    @Test
+    void aMemberThatRejoinsLosesNoWritesOnAnOldConnection() {
+        Scenario scenario = Scenario.fromYaml("""
+                preset: etcd-3.5
+                nodes: 3
+                clients: 3
+                rtt: 10ms
+                options: {initialState: {term: 1, leader: 0}}
+                workload: {openLoop: {rate: 30, start: 2s, stop: 14s, operations: {readShare: 0}}}
+                faults: [{isolate: {node: 2, at: 3s, lasts: 9s}}]
+                duration: 22s
+                """);
+        for (long seed = 1; seed <= 20; seed++) {
+            // of about 100 writes during the outage, those of its last 7 s have not timed out
+            assertThat(Runner.run(scenario, seed).operations().abandoned()).isLessThan(65);
+        }
     }
 
     @Test
