@@ -1,6 +1,5 @@
 package dev.lockstep.flow;
 
-
 /**
  * Limits a client's requests in flight from a timeout until its backlog has drained. A replica has one FIFO inbox, so a
  * backlog that is sent at once delays its peers' messages beyond their timeouts, and the next leader gets the same backlog.

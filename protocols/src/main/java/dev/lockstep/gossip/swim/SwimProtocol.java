@@ -1,6 +1,5 @@
 package dev.lockstep.gossip.swim;
 
-import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
@@ -13,6 +12,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.FlowControlled;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
@@ -31,7 +31,8 @@ import java.util.List;
 import java.util.Set;
 
 /** The SWIM protocol. Replicas are members, and clients submit joins, leaves and user events. */
-public final class SwimProtocol implements Protocol<SwimOptions>, FlowControlled, SizedProtocol, SlowRecovery, MixedTransports {
+public final class SwimProtocol
+        implements Protocol<SwimOptions>, FlowControlled, SizedProtocol, SlowRecovery, MixedTransports {
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public SwimProtocol() {}
