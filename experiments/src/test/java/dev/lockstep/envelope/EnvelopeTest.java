@@ -46,6 +46,20 @@ class EnvelopeTest {
         assertThat(outcome.result().measures()).doesNotContainKey("retryAmplification");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "raft, LARGE, 62, NO_QUORUM",
+        "raft, NARROW, 538, NO_QUORUM",
+        "pbft, LARGE, 208, NO_QUORUM",
+        "pbft, LARGE_IMPATIENT, 208, CRASH",
+        "pbft, IMPATIENT, 1810, BURST"
+    })
+    void aLimitedLinkDrainsItsBacklog(String system, Setup.Variant variant, double capacity, Kind kind) {
+        Setup setup = new Setup(system, 4, false, 1, variant, List.of());
+
+        assertThat(new Incident(setup, capacity, capacity, 0.5, kind).run(1)).matches(Outcome::isWithinEnvelope);
+    }
+
     /** These cells miss their bound by one to two seconds, but must not collapse. */
     @ParameterizedTest
     @CsvSource({"gossip, 30, 12178", "rumor, 100, 1974"})

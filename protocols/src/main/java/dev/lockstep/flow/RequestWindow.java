@@ -59,6 +59,12 @@ public final class RequestWindow {
         isSuspended = true;
     }
 
+    /** Enforces the limit and lowers it by one, because a request was given up, but may still occupy the cluster. */
+    public void onAbandoned() {
+        isEnforced = true;
+        limitUnits = Math.max(0, limitUnits - allowance.weight());
+    }
+
     /** Allows for a new leader at another distance. Enforces the limit if the oldest operation has waited for a timeout. */
     public void leaderChanged(long waitedNanos) {
         isEnforced |= waitedNanos >= timeoutNanos;

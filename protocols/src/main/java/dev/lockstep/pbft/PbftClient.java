@@ -59,6 +59,12 @@ final class PbftClient implements Node {
     private final List<OutstandingRequest> lanes = new ArrayList<>();
     private final ArrayDeque<OutstandingRequest> free = new ArrayDeque<>();
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    /**
+     * The idle lanes that are reused last. Their next request would replace a large one at the backups, which stall if
+     * the primary then refers to that by its digest.
+     */
+    private final ArrayDeque<OutstandingRequest> abandoned = new ArrayDeque<>(0);
+
     /** The pending retry timeouts. All have the same duration, so insertion order is also expiry order. */
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
 
@@ -146,7 +152,7 @@ final class PbftClient implements Node {
     }
 
     private int inFlight() {
-        return lanes.size() - free.size() - redirected.size();
+        return lanes.size() - free.size() - redirected.size() - abandoned.size();
     }
 
     /** Sends redirected requests and then waiting operations, as far as the window and the lanes allow. */
@@ -177,6 +183,8 @@ final class PbftClient implements Node {
             OutstandingRequest lane = new OutstandingRequest(lanes.size(), quorums.replicas());
             lanes.add(lane);
             free.push(lane);
+        } else if (free.isEmpty() && !abandoned.isEmpty()) {
+            free.push(abandoned.removeLast());
         }
         return !free.isEmpty();
     }
@@ -272,20 +280,16 @@ final class PbftClient implements Node {
             policy.completed(lane, context.monotonicNanos());
         }
         if (wasInFlight) {
-            adjustWindow(context, lane);
+            int backlog = inFlight() + redirected.size() + waiting.size();
+            window.onResponse(lane.othersInFlight, context.monotonicNanos() - lane.admittedNanos, backlog);
         }
-        finish(context, lane);
+        finish(context, lane, free);
     }
 
-    private void adjustWindow(NodeContext context, OutstandingRequest ended) {
-        int backlog = lanes.size() - free.size() + waiting.size();
-        window.onResponse(ended.othersInFlight, context.monotonicNanos() - ended.admittedNanos, backlog);
-    }
-
-    private void finish(NodeContext context, OutstandingRequest lane) {
+    private void finish(NodeContext context, OutstandingRequest lane, ArrayDeque<OutstandingRequest> idle) {
         lane.end();
         oldestOutstanding();
-        free.push(lane);
+        idle.push(lane);
         probe = lane == probe ? null : probe;
         sendWaiting(context);
     }
@@ -351,14 +355,13 @@ final class PbftClient implements Node {
         if (shedsLoad) {
             avoidSilentReplier(lane);
             alertBackups(context, lane);
-            adjustWindow(context, lane);
-            window.enforce();
+            window.onAbandoned();
         } else {
             window.suspend();
         }
         context.emit(new ClientEvent.Abandoned(lane.operationId(), EXPIRED));
         scheduleProbe(context);
-        finish(context, lane);
+        finish(context, lane, shedsLoad && isMulticast(lane) ? abandoned : free);
     }
 
     /** Multicasts a request that expires before its first retry, if no other can be the probe. Otherwise no backup would suspect the primary. */
