@@ -23,6 +23,9 @@ final class ShadowWindows {
     private static final int SHADOWED = -1;
 
     private final ShadowWindow.Shared shared;
+    /** The delays are compared with the latency of requests, so a run without clients needs none. */
+    private final boolean hasClients;
+
     private final int firstClient;
     private final int slots;
     private final int connections;
@@ -44,6 +47,7 @@ final class ShadowWindows {
                 timing,
                 config.burstLoss(),
                 nic == null ? 0 : 8e9 / nic.rate().bitsPerSecond());
+        this.hasClients = cluster.clients() > 0;
         this.firstClient = cluster.replicas();
         this.slots = Integer.highestOneBit(Math.max(1, Math.min(MAX_SLOTS, SLOTS_PER_CLUSTER / cluster.size())));
         this.intervalBits = Long.SIZE - Long.numberOfLeadingZeros((long) (2 * delays.longestMeanNanos()));
@@ -53,6 +57,9 @@ final class ShadowWindows {
 
     /** Returns whether the sender of a message that has passed the link stages needs windows. */
     boolean counts(Flight flight) {
+        if (!hasClients) {
+            return false;
+        }
         int index = 2 * flight.from();
         int earlier = recent[index + 1];
         if (earlier == SHADOWED) {

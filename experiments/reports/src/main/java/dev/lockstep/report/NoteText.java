@@ -84,6 +84,8 @@ public final class NoteText {
                 upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
                         + ", so latency and throughput may omit the impact";
             case CROSSED_LIMIT -> CrossedLimit.valueOf(subject).note(runs);
+            case OVERLOAD ->
+                "a replica's " + subject + " is overloaded at the end" + runs + ", and not all requests were served";
             case RETRY_STORM ->
                 "retries sustain the overload" + runs + ": clients send " + upTo + value
                         + " times as many messages per operation as when this load was served";

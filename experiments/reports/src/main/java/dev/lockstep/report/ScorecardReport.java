@@ -46,8 +46,8 @@ public final class ScorecardReport {
     private static final int LINE_WIDTH = 100;
 
     /** A scorecard causes overloads and outages in order to score them, and varies the leader's region itself. */
-    private static final ImmutableSet<RunNote.Kind> INTENDED =
-            Sets.immutableEnumSet(RunNote.Kind.UNSERVED, RunNote.Kind.OPEN_OUTAGE, RunNote.Kind.FIXED_LEADER);
+    private static final ImmutableSet<RunNote.Kind> INTENDED = Sets.immutableEnumSet(
+            RunNote.Kind.UNSERVED, RunNote.Kind.OPEN_OUTAGE, RunNote.Kind.OVERLOAD, RunNote.Kind.FIXED_LEADER);
 
     private final ScorecardResult result;
     private final ScorecardPlan plan;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +63,10 @@ public final class Watchdog implements Invariant {
     /** Why the check was waived, or null. */
     private @Nullable String waiver;
 
-    private LongUnaryOperator lastThrottled = nowNanos -> 0;
-    private long throttledNanos;
+    private LongFunction<BitSet> recentlyThrottled = nowNanos -> new BitSet();
+
+    /** The first stall that a bandwidth fault may have caused. The throttled node may also be irrelevant, so it is no pass. */
+    private @Nullable Undecided throttledStall;
 
     /** Creates the check for a protocol that needs no quorum or does not declare its size. */
     public Watchdog(Cluster cluster, Duration timeout) {
@@ -119,10 +121,10 @@ public final class Watchdog implements Invariant {
         waiver = reason;
     }
 
-    /** Restarts the timeout whenever a bandwidth fault delays the group. The function maps a time to the last such delay before it. */
+    /** Takes bandwidth faults into account. The function maps a time to the nodes that one has delayed within the timeout. */
     @Internal
-    public void excuseThrottling(LongUnaryOperator lastThrottledNanos) {
-        lastThrottled = lastThrottledNanos;
+    public void excuseThrottling(LongFunction<BitSet> throttledNodes) {
+        recentlyThrottled = throttledNodes;
     }
 
     /** Reads a group's operations from the metrics, which must receive each event just before this check, on its thread. */
@@ -203,6 +205,9 @@ public final class Watchdog implements Invariant {
     }
 
     private List<Undecided> stallOfGroup() {
+        if (throttledStall != null) {
+            return List.of(throttledStall);
+        }
         boolean isDown = down.cardinality() == cluster.replicas();
         if (all.invoked() == 0 && anySuccess.hasOccurred() && (isDown || !isReachable)) {
             String state = isDown ? "all replicas down" : whyUnreachable();
@@ -320,7 +325,7 @@ public final class Watchdog implements Invariant {
             return;
         }
         applyRule(timeNanos);
-        if (totalInFlight > 0 && isReachable && !wasThrottled(timeNanos)) {
+        if (totalInFlight > 0 && isReachable && !isExcusedByThrottling(sinceNanos, timeNanos)) {
             throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + totalInFlight
                             + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
                     .rule("stalled")
@@ -328,12 +333,22 @@ public final class Watchdog implements Invariant {
         }
     }
 
-    /** Returns whether a bandwidth fault has delayed the group within the timeout. */
-    private boolean wasThrottled(long timeNanos) {
-        if (timeNanos - throttledNanos > timeoutNanos) {
-            throttledNanos = lastThrottled.applyAsLong(timeNanos);
+    /** Throttling that leaves no quorum explains a stall, as a partition would. Any other leaves it undecided. */
+    private boolean isExcusedByThrottling(long sinceNanos, long timeNanos) {
+        BitSet throttled = recentlyThrottled.apply(timeNanos);
+        if (throttled.isEmpty()) {
+            return false;
         }
-        return timeNanos - throttledNanos <= timeoutNanos;
+        BitSet others = throttled.get(0, cluster.replicas());
+        others.flip(0, cluster.replicas());
+        if (throttledStall == null && quorum.existsIn(others)) {
+            throttledStall = new Undecided(
+                    NAME,
+                    "the period since " + DurationText.formatNanos(sinceNanos),
+                    totalInFlight,
+                    "a stall exceeded the watchdog timeout while a bandwidth limit was busy");
+        }
+        return true;
     }
 
     private int[] waitingClients() {

@@ -31,6 +31,8 @@ public record RunNote(Kind kind, String subject, double value) {
         FAULT_OUTSIDE_WINDOW,
         /** The subject names a {@link CrossedLimit}. */
         CROSSED_LIMIT,
+        /** The subject is the saturated resource. */
+        OVERLOAD,
         RETRY_STORM,
         ABOVE_TCP_RATE,
         OMITTED_CONGESTION,

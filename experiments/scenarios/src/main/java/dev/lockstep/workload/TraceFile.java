@@ -136,7 +136,10 @@ final class TraceFile {
         List<String> notes = new ArrayList<>(times.notes());
         table.notes().forEach(note -> notes.add("in the trace, " + note));
         if (!unread.isEmpty()) {
-            notes.add("ignored columns of the trace: " + unread);
+            notes.add("ignored columns of the trace: " + unread
+                    + (unread.matches("(?is).*(count|repeat).*")
+                            ? "; a column of repeat counts must be named op_count"
+                            : ""));
         }
         if (!isSorted) {
             notes.add("the lines of the trace were out of order and have been sorted by time");

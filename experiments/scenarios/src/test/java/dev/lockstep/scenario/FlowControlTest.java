@@ -27,6 +27,7 @@ class FlowControlTest {
         RunResult result = run(LARGE_VALUES + protocol);
 
         assertThat(result.operations().pending()).isLessThan(5);
+        assertThat(result.caveats()).noneMatch(note -> note.kind() == RunNote.Kind.OVERLOAD);
         assertThat(result.measures()).doesNotContainKey(STORM);
     }
 
@@ -55,6 +56,14 @@ class FlowControlTest {
         assertThat(early.abandoned()).isPositive();
         assertThat(late.succeeded()).isGreaterThan(early.succeeded());
         assertThat(late.abandoned()).isEqualTo(early.abandoned());
+    }
+
+    @Test
+    void aLoadAboveTheCapacityNamesTheResource() {
+        // three copies of 100 kB take 24 ms
+        RunResult result = run(LARGE_VALUES + "protocol: raft", "workload.openLoop.rate=50");
+
+        assertThat(result.caveats()).contains(new RunNote(RunNote.Kind.OVERLOAD, "NIC", 0));
     }
 
     @Test

@@ -147,4 +147,19 @@ class LinkLimitsTest {
 
         assertThat(result.violations().toString()).contains("no progress since");
     }
+
+    @Test
+    void aThrottledFollowerDoesNotLetAStallOfTheOthersPass() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+    protocol: raft
+    nodes: 5
+    checks: {watchdog: 8s}
+    faults:
+      - degrade: {from: [follower], bandwidth: 1kbps, at: 3s}
+      - dropMessages: {type: AppendEntries, at: 4s, lasts: 15s, share: 0.9999999}
+    duration: 40s
+    """), 1);
+
+        assertThat(result.undecided().toString()).contains("while a bandwidth limit was busy");
+    }
 }

@@ -34,10 +34,11 @@ class ScorecardCommandTest {
         Output output = compare("raft gossip" + SMALL);
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out.lines().filter(line -> !line.startsWith("report")))
-                .hasSizeLessThanOrEqualTo(42)
+                .hasSizeLessThanOrEqualTo(45)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(output.out)
                 .containsOnlyOnce("all checks held")
+                .containsOnlyOnce("network.congestionControl=CUBIC")
                 .contains("electionTimeoutMin=", "reads.mode=READ_INDEX", "persistence=")
                 .containsPattern("majority partition +0 %, .* 100 %, 0 s")
                 .containsPattern("leader crash +\\d[^,]*, 1\\.\\d")

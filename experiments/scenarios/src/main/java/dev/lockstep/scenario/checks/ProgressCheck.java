@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +98,7 @@ final class ProgressCheck implements ProgressLimits {
         boolean mayThrottle = ThrottleGuard.isNeeded(scenario);
         return groups.perGroup(group -> {
             Watchdog check = watchdogOf(group);
-            check.excuseThrottling(nowNanos -> lastThrottledNanos(group, nowNanos));
+            check.excuseThrottling(nowNanos -> recentlyThrottled(group, nowNanos));
             watchdogs.add(check);
             // a starved client is reported at the end, with the period for which it has already consulted overload()
             return saturation.guard(
@@ -110,11 +109,15 @@ final class ProgressCheck implements ProgressLimits {
         });
     }
 
-    private long lastThrottledNanos(int group, long nowNanos) {
-        return IntStream.range(0, groups.one().size())
-                .mapToLong(node -> run.network().lastThrottledNanos(groups.inRun(group, node), nowNanos))
-                .max()
-                .orElse(0);
+    private BitSet recentlyThrottled(int group, long nowNanos) {
+        BitSet nodes = new BitSet();
+        for (int node = 0; node < groups.one().size(); node++) {
+            nodes.set(
+                    node,
+                    nowNanos - run.network().lastThrottledNanos(groups.inRun(group, node), nowNanos)
+                            <= watchdog.toNanos());
+        }
+        return nodes;
     }
 
     /** Returns the check of each group. */

@@ -98,8 +98,9 @@ record FaultAdapter(
     }
 
     private Stream<Fault> moved(Fault fault, NodeTarget node, Duration lasts) {
-        if (fault instanceof LinkFault.Partition) {
-            return Stream.of(partition(node, fault.at(), lasts));
+        if (fault instanceof LinkFault.Partition cut) {
+            return Stream.of(new LinkFault.Partition(
+                    fault.at(), lasts, partition(node, fault.at(), lasts).groups(), cut.transport()));
         } else if (fault instanceof LinkFault.RoundPartitions) {
             return FaultType.handler(fault).restrict(fault, listed -> allowed.mayTarget(listed, List.of())).stream();
         } else if (fault instanceof NodeFault || fault instanceof LinkFault.Isolate) {
@@ -121,7 +122,7 @@ record FaultAdapter(
                         new LinkFault.Isolate(node, at, lasts));
     }
 
-    private Fault partition(NodeTarget node, Duration at, Duration lasts) {
+    private LinkFault.Partition partition(NodeTarget node, Duration at, Duration lasts) {
         GroupIds ids = sets.ids();
         List<NodeTarget> others = IntStream.range(0, ids.one().size())
                 .mapToObj(id -> NodeTarget.node(ids.inRun(ids.groupOf(node.id()), id)))

@@ -5,6 +5,7 @@ import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.network.ModeledNetwork;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds out whether the CPU, NIC or disk of a replica is saturated at the end of a run, as it is in a {@link RetryStorm}. */
@@ -42,21 +43,34 @@ final class FinalSaturation {
         return Availability.NEVER;
     }
 
-    boolean isSaturated() {
+    /** Returns the name of a saturated resource, if there is one. */
+    Optional<String> resource() {
         return IntStream.range(0, replicas)
-                .anyMatch(node -> simulation.hooks().inboxLength(node) >= OVERLOADED_INBOX
-                        || (!before.isEmpty() && isSaturated(before.get(node), work(node))));
+                .mapToObj(this::resourceOf)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
-    private boolean isSaturated(Work first, Work last) {
+    private Optional<String> resourceOf(int node) {
+        Optional<String> device = before.isEmpty() ? Optional.empty() : device(before.get(node), work(node));
+        return device.isEmpty() && simulation.hooks().inboxLength(node) >= OVERLOADED_INBOX
+                ? Optional.of("inbox")
+                : device;
+    }
+
+    private Optional<String> device(Work first, Work last) {
         long nanos = simulation.nowNanos() - fromNanos;
         long diskNanos = last.diskNanos - first.diskNanos;
         boolean hasLongSyncs = diskNanos >= LONG_SYNC_NANOS * (last.syncs - first.syncs);
-        return diskNanos > (hasLongSyncs ? nanos * BUSY : nanos / BUSY)
-                || IntStream.range(0, first.networkNanos.size())
-                        // a partition fills a congestion window too
-                        .filter(queue -> queue != ModeledNetwork.WINDOW_QUEUE)
-                        .anyMatch(queue -> last.networkNanos.get(queue) - first.networkNanos.get(queue) > BUSY * nanos);
+        if (diskNanos > (hasLongSyncs ? nanos * BUSY : nanos / BUSY)) {
+            return Optional.of("disk");
+        }
+        return IntStream.range(0, first.networkNanos.size())
+                // a partition fills a congestion window too
+                .filter(queue -> queue != ModeledNetwork.WINDOW_QUEUE)
+                .filter(queue -> last.networkNanos.get(queue) - first.networkNanos.get(queue) > BUSY * nanos)
+                .mapToObj(ModeledNetwork::queueName)
+                .findFirst();
     }
 
     private Work work(int node) {

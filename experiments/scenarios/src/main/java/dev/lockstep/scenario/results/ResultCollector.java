@@ -25,6 +25,7 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RoleTimeline;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
@@ -169,7 +169,9 @@ public final class ResultCollector {
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         addFaultImpacts(result);
-        retryAmplification().ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        if (!endsSlowedDown) {
+            measurements.window().costs().saturatedAtEnd().ifPresent(resource -> addOverload(result, resource));
+        }
         network.tcpRateExcess().ifPresent(factor -> result.measures.putIfAbsent("tcpRateExcess", factor));
         network.busiestRegionLinkNanos()
                 .ifPresent(nanos -> result.measures.putIfAbsent(
@@ -212,12 +214,16 @@ public final class ResultCollector {
         return all;
     }
 
-    private OptionalDouble retryAmplification() {
-        // without a saturated resource, retries are only the symptom of an outage
-        return !endsSlowedDown && measurements.window().costs().endsSaturated()
-                ? RetryStorm.amplification(
+    /** Explains a run that ends with a saturated resource. Without one, retries are only the symptom of an outage. */
+    private void addOverload(RunResultBuilder result, String resource) {
+        RetryStorm.amplification(
                         RetryStorm.intervals(measurements.clientMeasure(), network, scenario.duration(), untilNanos()))
-                : OptionalDouble.empty();
+                .ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        if (scenario.workload().isOpen()
+                && result.window != null
+                && result.window.requests().unserved() > 0) {
+            result.caveats.add(new RunNote(RunNote.Kind.OVERLOAD, resource, 0));
+        }
     }
 
     private static List<String> faultsDuring(SlowOperation slow, List<FaultWindow> faults) {

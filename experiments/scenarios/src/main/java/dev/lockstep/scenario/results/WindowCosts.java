@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,8 +94,8 @@ public final class WindowCosts {
         }
     }
 
-    boolean endsSaturated() {
-        return saturation.isSaturated();
+    Optional<String> saturatedAtEnd() {
+        return saturation.resource();
     }
 
     private SpreadCosts.Counters counters() {

@@ -21,8 +21,8 @@ class FinalSaturationTest {
     private static final long END_NANOS = 8_000 * MILLISECOND;
 
     @ParameterizedTest
-    @CsvSource({"10, 20, false", "10, 10, false", "10, 5, true", "200, 200, true", "200, 1000, false"})
-    void aDiskIsSaturatedIfItsQueueGrowsOrItIsBusyWithLongSyncs(long syncMillis, long periodMillis, boolean expected) {
+    @CsvSource({"10, 20, none", "10, 10, none", "10, 5, disk", "200, 200, disk", "200, 1000, none"})
+    void aDiskIsSaturatedIfItsQueueGrowsOrItIsBusyWithLongSyncs(long syncMillis, long periodMillis, String expected) {
         ModeledNetwork network = new ModeledNetwork(NetworkConfig.defaults(), new Cluster(1, 0), 1);
         try (Simulation simulation = Simulation.builder().network(network).build()) {
             simulation.addNode(
@@ -35,7 +35,7 @@ class FinalSaturationTest {
             saturation.sample();
             simulation.runUntil(END_NANOS);
 
-            assertThat(saturation.isSaturated()).isEqualTo(expected);
+            assertThat(saturation.resource().orElse("none")).isEqualTo(expected);
         }
     }
 

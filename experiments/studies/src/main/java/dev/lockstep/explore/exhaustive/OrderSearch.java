@@ -20,6 +20,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.faults.AllowedFaults;
+import dev.lockstep.scenario.syntax.SetExpansion;
 import dev.lockstep.store.Capsule;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -205,7 +206,10 @@ public final class OrderSearch implements Hunter {
     private boolean isWithinFaultModel(DeliveryOrder order) {
         List<Fault> crashes = List.copyOf(order.crashes());
         return new AllowedFaults(plan.scenario())
-                .fit(plan.scenario().faults().faults(), crashes)
+                .fit(
+                        SetExpansion.expand(plan.scenario(), plan.scenario().faults(), order.seed())
+                                .faults(),
+                        crashes)
                 .equals(crashes);
     }
 
