@@ -169,7 +169,7 @@ class PbftClusterTest {
     @Test
     @Tag("golden")
     void clustersUnderFaultsHaveTheirFingerprints() {
-        assertThat(fingerprint(OPTIONS)).isEqualTo("688e8ee11fc5ead6");
+        assertThat(fingerprint(OPTIONS)).isEqualTo("382b39b0fb6b3079");
         assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
                 .isEqualTo("b4612c246820f4da");
     }

@@ -137,7 +137,7 @@ final class TraceFile {
         table.notes().forEach(note -> notes.add("in the trace, " + note));
         if (!unread.isEmpty()) {
             notes.add("ignored columns of the trace: " + unread
-                    + (unread.matches("(?is).*(count|repeat).*")
+                    + (unread.matches("(?is)(?!.*op_count).*(count|repeat).*")
                             ? "; a column of repeat counts must be named op_count"
                             : ""));
         }

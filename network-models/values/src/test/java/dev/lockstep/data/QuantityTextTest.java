@@ -78,7 +78,12 @@ final class QuantityTextTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"1000 | 1000bps", "1 gbps | 1Gbps", "10MBps | 10Mbps or 10MB/s", "5M | 5Mbps or 5MB/s"})
+            value = {
+                "1000 | 1000bps",
+                "1 gbps | 1Gbps (in tc, gbps means gigabytes per second: for that, write 1GB/s)",
+                "10MBps | 10Mbps or 10MB/s",
+                "5M | 5Mbps or 5MB/s"
+            })
     void aRateThatMayBeTwoIsRefusedWithBoth(String text, String spellings) {
         assertThatThrownBy(() -> BitRate.parse(text))
                 .hasMessage("rate=" + text
