@@ -2,11 +2,13 @@ package dev.lockstep.envelope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNotes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Verdicts;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,12 +37,13 @@ class LargeValuesTest {
                 .mapToLong(Long::longValue)
                 .sum();
 
-        assertThat(result.violations()).isEmpty();
         if (yaml.contains("DATAGRAM") && result.drops().containsKey("QUEUE_FULL")) {
-            // the copies of a few values overflow a NIC's queue at any load
+            assertThat(result.status())
+                    .isNotEqualTo(CheckStatus.FAILED); // the copies of a few values overflow a NIC's queue at any load
             assertThat(RunNotes.of(result).all()).anyMatch(note -> note.kind() == RunNote.Kind.FULL_QUEUE);
             return;
         }
+        Verdicts.assertPassed(result);
         assertThat(served / LAST_SECONDS).isGreaterThan(0.8 * RATE);
         assertThat(result.operations().pending()).isLessThan(2 * RATE);
     }

@@ -53,12 +53,14 @@ public final class OmittedDelays {
         row[DELAY_BUCKETS + bucket] += (long) (linkNanos / NANOS_PER_SECOND * WEIGHT_UNIT);
     }
 
-    /** Returns the occupied buckets of several histograms, for the periods that overlap an interval. */
+    /** Returns the occupied buckets of several histograms, for the periods that begin in an interval. */
     static List<Bucket> sum(List<OmittedDelays> parts, double fromSeconds, double untilSeconds) {
         long[] total = new long[2 * DELAY_BUCKETS];
         for (OmittedDelays part : parts) {
             int last = Math.min(part.rows.length - 1, periodOf(untilSeconds));
-            for (int period = periodOf(fromSeconds); period <= last; period++) {
+            // the period in which a window opens also has the backlog of the start-up
+            int first = fromSeconds > 0 ? Math.min(periodOf(fromSeconds) + 1, periodOf(untilSeconds)) : 0;
+            for (int period = first; period <= last; period++) {
                 long[] row = part.rows[period];
                 for (int i = 0; row != null && i < total.length; i++) {
                     total[i] += row[i];

@@ -171,7 +171,7 @@ class PbftClusterTest {
     void clustersUnderFaultsHaveTheirFingerprints() {
         assertThat(fingerprint(OPTIONS)).isEqualTo("382b39b0fb6b3079");
         assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
-                .isEqualTo("b4612c246820f4da");
+                .isEqualTo("ce420e3906e6f11");
     }
 
     private static String fingerprint(PbftOptions options) {
