@@ -37,7 +37,7 @@ class LargeValuesTest {
                 .mapToLong(Long::longValue)
                 .sum();
 
-        if (yaml.contains("DATAGRAM") && result.drops().containsKey("QUEUE_FULL")) {
+        if (yaml.contains("DATAGRAM") && result.drops().getOrDefault("QUEUE_FULL", 0L) > 0) {
             assertThat(result.status())
                     .isNotEqualTo(CheckStatus.FAILED); // the copies of a few values overflow a NIC's queue at any load
             assertThat(RunNotes.of(result).all()).anyMatch(note -> note.kind() == RunNote.Kind.FULL_QUEUE);
