@@ -25,6 +25,9 @@ public interface CheckedRun {
 
     HealingTimes healing();
 
+    /** Returns where checks report what only a longer run can settle. */
+    Suspicions suspicions();
+
     /** Returns the planned faults, and those that triggers have injected so far. */
     FaultPlan allFaults();
 

@@ -2,6 +2,7 @@ package dev.lockstep.scenario.checks;
 
 import com.google.common.primitives.Ints;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.RecordCopy;
@@ -15,10 +16,11 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.PermanentFault;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -28,16 +30,181 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lengthens runs that are too short to decide the {@code progress} or {@code delivery} check. This is for guests, and for commands that
- * choose the length of their runs: without it, a store that serves nothing would never fail them.
+ * Repeats a run that is too short for a verdict: one that ends with {@link Suspicions}, or in a stall. The original run takes the
+ * verdict of the repeat, and keeps its own metrics and fingerprint.
  */
 @Internal
 public final class ProlongedRuns {
 
     /** A closed loop needs many times the limit to time out often enough on each kind of operation. */
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(5);
+    static final Duration MAX_EXTENSION = Duration.ofMinutes(5);
 
-    private ProlongedRuns() {}
+    private final Scenario scenario;
+    private final FaultPlan faults;
+    private final Attempt original;
+    private final Repeater repeater;
+
+    /**
+     * A run that has ended.
+     *
+     * @param violation what ended it; null if it fails only for being undecided
+     */
+    public record Attempt(
+            Duration duration,
+            RunChecks checks,
+            CheckLedger ledger,
+            @Nullable InvariantViolation violation) {
+
+        private boolean has(String check, CheckStatus status) {
+            return ledger.checks().stream()
+                    .anyMatch(result -> result.name().equals(check) && result.status() == status);
+        }
+    }
+
+    /** Executes a scenario with the seed of the original run, and with all checks if there is no question. */
+    public interface Repeater {
+        Attempt run(Scenario scenario, Suspicions.@Nullable Question question);
+    }
+
+    public ProlongedRuns(CheckedRun run, Attempt original, Repeater repeater) {
+        this.scenario = run.scenario();
+        this.faults = run.plan().faults();
+        this.original = original;
+        this.repeater = repeater;
+    }
+
+    /** Executes the repeats, and tells the checks of the original run their outcome. */
+    public void settle(long endNanos) {
+        RunChecks checks = original.checks;
+        if (isStalled(original)) {
+            settleStall();
+        }
+        for (Suspicions.Question question : checks.suspicions().questions(endNanos)) {
+            if (!checks.isConfirmed()) {
+                answer(question);
+            }
+        }
+    }
+
+    private void answer(Suspicions.Question question) {
+        Attempt last = original;
+        Optional<Duration> length = last.checks.suspicions().nextLength(question.check());
+        while (length.isPresent()) {
+            last = repeater.run(lasting(length.get(), faults), question);
+            Suspicions left = last.checks.suspicions();
+            length = last.violation != null || left.areCleared() ? Optional.empty() : left.nextLength(question.check());
+        }
+        if (last.checks.suspicions().isRepeat()) {
+            adopt(question.check(), last);
+        }
+    }
+
+    private void adopt(String check, Attempt repeat) {
+        RunChecks checks = original.checks;
+        Suspicions left = repeat.checks.suspicions();
+        String where = " (in a repeat of the run with duration=" + DurationText.format(repeat.duration) + ")";
+        InvariantViolation found = repeat.violation;
+        // a cleared repeat stops at a point that depends on the machine, so its ledger does not count
+        if (left.areCleared() || repeat.has(check, CheckStatus.PASSED)) {
+            if (!left.isInconclusive()) {
+                checks.withdraw(doubtsOf(check, checks.suspicions().doubts()));
+            }
+        } else if (found != null && found.invariant().equals(check)) {
+            checks.withdraw(doubtsOf(check, checks.suspicions().doubts()));
+            checks.confirm(found.withDetail(found.detail() + where));
+        } else if (found != null) {
+            checks.undecided(new Undecided(
+                    check, "the end of the run", 0, found.invariant() + " failed first: " + found.detail() + where));
+        } else if (repeat.has(check, CheckStatus.UNDECIDED)) {
+            checks.withdraw(doubtsOf(check, checks.suspicions().doubts()));
+            List<Undecided> doubts = doubtsOf(check, repeat.ledger.undecided());
+            doubts.forEach(doubt ->
+                    checks.undecided(new Undecided(check, doubt.about(), doubt.operations(), doubt.reason() + where)));
+            if (doubts.isEmpty()) {
+                checks.adoptKnownFailures(check, repeat.ledger);
+            }
+        }
+    }
+
+    private static List<Undecided> doubtsOf(String check, List<Undecided> all) {
+        return all.stream().filter(doubt -> doubt.check().equals(check)).toList();
+    }
+
+    /** Doubles the run, without the faults that excuse a stall, until the wait ends or misses its deadline. */
+    private void settleStall() {
+        if (withoutClientCollapse(scenario)
+                .map(fixed -> repeater.run(fixed, null))
+                .filter(fixed -> fixed.violation == null && !isStalled(fixed))
+                .isPresent()) {
+            return;
+        }
+        Duration length = scenario.duration();
+        FaultPlan ending = new FaultPlan(faults.faults().stream()
+                .map(fault -> excusesStall(scenario, fault) ? endingAt(length, fault) : fault)
+                .toList());
+        Attempt last = doubling(
+                length,
+                length.plus(MAX_EXTENSION),
+                original,
+                longer -> repeater.run(lasting(longer, ending), null),
+                this::isStalled);
+        InvariantViolation found = last.violation;
+        if (found != null && confirmsStall(found)) {
+            original.checks.confirm(asStall(found, last.duration));
+        } else if (found != null) {
+            original.checks.undecided(new Undecided(
+                    Watchdog.NAME,
+                    "the end of the run",
+                    0,
+                    asStall(found, last.duration).detail()));
+        } else if (ending.equals(faults)
+                && !isStalled(last)
+                && last.has(Watchdog.NAME, CheckStatus.PASSED)
+                && original.ledger.checks().stream().anyMatch(ProlongedRuns::hasSeenProgress)) {
+            original.checks.withdraw(doubtsOf(Watchdog.NAME, original.ledger.undecided()));
+        }
+    }
+
+    private static boolean hasSeenProgress(CheckResult check) {
+        return check.name().equals(Watchdog.NAME) && Objects.requireNonNullElse(check.examined(), 0L) > 0;
+    }
+
+    private boolean isStalled(Attempt attempt) {
+        return attempt.violation == null && attempt.checks.endsInStall(scenario.duration());
+    }
+
+    /** Returns whether a repeat failed for lack of service. Final reads that passed before may only have met a longer backlog. */
+    private boolean confirmsStall(InvariantViolation found) {
+        return found.invariant().equals(Watchdog.NAME)
+                || (!original.has(ExternalSystem.FINAL_READS, CheckStatus.PASSED)
+                        && List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
+                                .contains(found.facts().rule()));
+    }
+
+    private InvariantViolation asStall(InvariantViolation found, Duration length) {
+        String conditions = "duration=" + DurationText.format(length)
+                + (endsFaults(scenario, faults)
+                        ? " even if its slowdowns and link faults end at " + DurationText.format(scenario.duration())
+                        : "");
+        return new InvariantViolation(
+                        Watchdog.NAME, "the run ends in a stall, and fails with " + conditions + ": " + found.detail())
+                .rule("stall-persists")
+                .nodes(Ints.toArray(found.facts().nodes()));
+    }
+
+    private Scenario lasting(Duration length, FaultPlan plan) {
+        ScenarioBuilder longer = scenario.toBuilder()
+                .duration(length)
+                .faults(plan)
+                .randomFaults(null)
+                .pauses(null);
+        double factor =
+                (double) length.toNanos() / Math.max(1, scenario.duration().toNanos());
+        return (scenario.hasSetEventLimit()
+                        ? longer.eventLimit((long) (factor * (double) scenario.eventLimit()))
+                        : longer)
+                .unvalidated();
+    }
 
     /**
      * Repeats a fault-free run, doubling its length until {@code progress} is decided or the {@link #longest} length is
@@ -55,49 +222,11 @@ public final class ProlongedRuns {
                 : first;
     }
 
-    /** The outcome of a longer run. */
-    public record Attempt(Duration duration, @Nullable InvariantViolation violation, boolean isTooShort) {
-
-        public boolean hasNoStall() {
-            return violation == null && !isTooShort;
-        }
-
-        /** Returns whether it failed for lack of service. Final reads that passed before may only have met a longer backlog. */
-        public boolean confirmsStall(CheckLedger original) {
-            boolean wasRead = original.checks().stream()
-                    .anyMatch(check ->
-                            check.name().equals(ExternalSystem.FINAL_READS) && check.status() == CheckStatus.PASSED);
-            return violation != null
-                    && (List.of(Watchdog.NAME, Delivery.NAME).contains(violation.invariant())
-                            || (!wasRead
-                                    && List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
-                                            .contains(violation.facts().rule())));
-        }
-
-        /** Returns its violation as one of the original run, which had these faults. */
-        public Optional<InvariantViolation> asStall(Scenario original, FaultPlan faults) {
-            String conditions = "duration=" + DurationText.format(duration)
-                    + (endsFaults(original, faults)
-                            ? " even if its slowdowns and link faults end at "
-                                    + DurationText.format(original.duration())
-                            : "");
-            return Optional.ofNullable(violation)
-                    .map(found -> found.invariant().equals(Delivery.NAME)
-                            ? found.withDetail(found.detail() + " (in a repeat of the run with " + conditions + ")")
-                            : new InvariantViolation(
-                                            Watchdog.NAME,
-                                            "the run ends in a stall, and fails with " + conditions + ": "
-                                                    + found.detail())
-                                    .rule("stall-persists")
-                                    .nodes(Ints.toArray(found.facts().nodes())));
-        }
-    }
-
     /**
      * In older revisions, an open loop above the capacity makes the clients of a correct server time out for ever. Returns such a
      * scenario with the revision that corrects them: a stall is the server's only if that run has one too.
      */
-    public static Optional<Scenario> withoutClientCollapse(Scenario scenario) {
+    private static Optional<Scenario> withoutClientCollapse(Scenario scenario) {
         RuntimeFeature correction = RuntimeFeature.TIMEOUT_AFTER_QUEUEING;
         boolean mayCollapse = !correction.isIn(scenario.effectiveRevision())
                 && scenario.workload().isOpen()
@@ -108,25 +237,6 @@ public final class ProlongedRuns {
                         .runtimeRevision(correction.firstRevision())
                         .unvalidated())
                 : Optional.empty();
-    }
-
-    /** Repeats a run that has ended in a stall, and ends the faults that excuse it, until it is decided. */
-    public static Attempt prolong(Scenario scenario, FaultPlan faults, Function<Scenario, Attempt> run) {
-        Duration length = scenario.duration();
-        FaultPlan ending = new FaultPlan(faults.faults().stream()
-                .map(fault -> excusesStall(scenario, fault) ? endingAt(length, fault) : fault)
-                .toList());
-        return doubling(
-                length,
-                length.plus(MAX_EXTENSION),
-                new Attempt(length, null, true),
-                longer -> run.apply(scenario.toBuilder()
-                        .duration(longer)
-                        .faults(ending)
-                        .randomFaults(null)
-                        .pauses(null)
-                        .unvalidated()),
-                Attempt::isTooShort);
     }
 
     /** Returns whether a longer run ends some of these faults. */

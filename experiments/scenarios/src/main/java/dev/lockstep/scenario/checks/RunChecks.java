@@ -18,6 +18,7 @@ import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.UndecidedChecks;
 import java.time.Duration;
@@ -44,8 +45,10 @@ public final class RunChecks {
     private @Nullable Simulation simulation;
     private boolean isStoppedEarly;
 
-    /** When the oldest message was sent that is missing at the end, but not yet lost. */
-    private long missingSinceNanos = Long.MAX_VALUE;
+    // the outcome of longer repeats
+    private final List<Undecided> withdrawn = new ArrayList<>();
+    private final List<CheckResult> adopted = new ArrayList<>();
+    private @Nullable InvariantViolation confirmed;
 
     /**
      * Creates the checks.
@@ -80,7 +83,9 @@ public final class RunChecks {
 
     /** Returns the invariants that the host must run. */
     public List<Invariant> active() {
-        return checks.active();
+        return checks.active().stream()
+                .filter(check -> suspicions().runs(check.name()))
+                .toList();
     }
 
     /** Returns the checks that {@code Protocol.allowsDeferredObservers()} covers. */
@@ -118,9 +123,10 @@ public final class RunChecks {
         liveness.shareOperations(metrics, followsMetrics);
     }
 
-    /** Returns whether a node's failure is a known one, after which the node crashes and the run continues. */
+    /** Returns whether a node's failure is known, or later than the run that this one repeats. It then only crashes the node. */
     public boolean toleratesCrash(InvariantViolation failure) {
-        return known.toleratesCrash(failure);
+        return known.toleratesCrash(failure)
+                || (failure.invariant().equals(FailedCode.NODE) && suspicions().isBeyondOriginal(failure.timeNanos()));
     }
 
     /** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */
@@ -134,9 +140,45 @@ public final class RunChecks {
         liveness.stoppedEarly();
     }
 
-    /** Returns whether a completed run was too short to decide a wait that began before this time. */
-    public boolean needsLongerRun(Duration before) {
-        return !isStoppedEarly && (missingSinceNanos < before.toNanos() || liveness.needsLongerRun(before));
+    /** Returns whether a completed run was too short for a verdict that {@link ProlongedRuns} can reach. */
+    public boolean needsLongerRun() {
+        return !isStoppedEarly
+                && (!suspicions().doubts().isEmpty()
+                        || endsInStall(run.scenario().duration()));
+    }
+
+    /** Returns whether the run was too short to decide a client's wait that began before this time. */
+    boolean endsInStall(Duration before) {
+        return !isStoppedEarly && liveness.needsLongerRun(before);
+    }
+
+    Suspicions suspicions() {
+        return run.suspicions();
+    }
+
+    /** Removes the doubts that a repeat has settled. */
+    void withdraw(List<Undecided> doubts) {
+        withdrawn.addAll(doubts);
+    }
+
+    /** Fails the run with the violation of a repeat. */
+    void confirm(InvariantViolation violation) {
+        confirmed = violation;
+    }
+
+    boolean isConfirmed() {
+        return confirmed != null;
+    }
+
+    /** Takes over the entries of a repeat in which a known failure has left a check undecided. */
+    void adoptKnownFailures(String check, CheckLedger repeat) {
+        for (CheckResult result : repeat.checks()) {
+            if (result.name().equals(check)) {
+                adopted.add(CheckResult.uncounted(check, result.status(), result.reason()));
+            } else if (result.name().startsWith(KnownFailure.PREFIX)) {
+                adopted.add(result);
+            }
+        }
     }
 
     private List<Undecided> undecidedParts(Invariant check) {
@@ -157,11 +199,17 @@ public final class RunChecks {
         undecided.addAll(run.unappliedOverrides());
         CheckLedger ledger;
         try {
-            checks.active().forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
+            undecided.addAll(suspicions().doubts());
+            active().forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
+            undecided.removeAll(withdrawn);
             ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided))
-                    .with(known.results());
+                    .with(known.results())
+                    .with(adopted);
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));
+        }
+        if (confirmed != null) {
+            return ledger.failing(atEnd.apply(confirmed));
         }
         if (settings.undecided() != UndecidedChecks.FAIL || undecided.isEmpty()) {
             return ledger;
@@ -249,7 +297,7 @@ public final class RunChecks {
         ApplicationChecks.of(
                         run.scenario(),
                         () -> run.healing().healedCompletely(run.allFaults()),
-                        sentNanos -> missingSinceNanos = Math.min(missingSinceNanos, sentNanos),
+                        sentNanos -> {},
                         isOrdered)
                 .forEach(check -> add(check, null));
     }

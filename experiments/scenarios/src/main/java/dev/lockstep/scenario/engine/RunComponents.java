@@ -35,6 +35,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.CheckedRun;
 import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.scenario.checks.Suspicions;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.scenario.results.ResultCollector;
@@ -97,6 +98,8 @@ final class RunComponents implements CheckedRun {
     /** Whether a caller adds faults and operations during the run, so that any node may need any wrapper. */
     private final boolean isStepped;
 
+    private final Suspicions suspicions;
+
     /** Adds one replica to a host, which assigns it the next id. */
     interface ReplicaAdder {
 
@@ -124,6 +127,7 @@ final class RunComponents implements CheckedRun {
     private RunComponents(Scenario scenario, long seed, Duration measureFrom, boolean isStepped, boolean isSimulated) {
         new ClusterMemory(scenario).require();
         this.isStepped = isStepped;
+        this.suspicions = new Suspicions(scenario.duration(), isSimulated && !isStepped);
         this.scenario = scenario;
         this.seed = seed;
         this.cluster = scenario.cluster().withInitialRecords(scenario.initialRecords());
@@ -477,6 +481,11 @@ final class RunComponents implements CheckedRun {
 
     ManualOperations manualOperations() {
         return Objects.requireNonNull(manualOperations);
+    }
+
+    @Override
+    public Suspicions suspicions() {
+        return suspicions;
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.byzantine.DeviationListener;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.check.Undecided;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -31,6 +30,7 @@ import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.scenario.checks.RunChecks;
+import dev.lockstep.scenario.checks.Suspicions;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.scenario.results.ResultCollector;
 import dev.lockstep.scenario.syntax.TimeOverflow;
@@ -43,6 +43,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Run}, which documents the public methods. */
 public final class SimulatedRun {
@@ -224,7 +225,7 @@ public final class SimulatedRun {
                 .virtual(
                         kernel(),
                         driver.wired()::cpuNanos,
-                        ending.stopped,
+                        ending.stopped(),
                         ending.ledger,
                         checks().checkedSafety(ending.ledger),
                         ending.measured.values(),
@@ -250,54 +251,64 @@ public final class SimulatedRun {
         return kernel().hooks().dependsOnJdk();
     }
 
-    /** The stop reason, check outcomes and metrics of a finished run. */
-    private record Ending(String stopped, CheckLedger ledger, ReportedMetrics measured) {}
+    /**
+     * The check outcomes and metrics of a finished run.
+     *
+     * @param reason why it stopped; null if a violation cut it short
+     */
+    private record Ending(@Nullable StopReason reason, CheckLedger ledger, ReportedMetrics measured) {
 
-    /** Executes the run, and longer ones if only they can decide whether a stall at its end is a violation. */
-    private Ending runToVerdict(ProgressListener progress) {
-        Ending ending = end(() -> advance(progress));
-        if (ending.ledger.violation() != null
-                || !checks().needsLongerRun(scenario().duration())) {
-            return ending;
+        String stopped() {
+            return reason == null || ledger.violation() != null ? "VIOLATION" : reason.name();
         }
-        if (ProlongedRuns.withoutClientCollapse(scenario())
-                .filter(fixed -> attempt(fixed, progress).hasNoStall())
-                .isPresent()) {
-            return ending;
-        }
-        FaultPlan faults = components().plan().faults();
-        ProlongedRuns.Attempt last = ProlongedRuns.prolong(scenario(), faults, longer -> attempt(longer, progress));
-        InvariantViolation stall = last.asStall(scenario(), faults).orElse(null);
-        if (stall == null) {
-            return ending;
-        } else if (last.confirmsStall(ending.ledger)) {
-            return new Ending("VIOLATION", ending.ledger.failing(atEnd(stall)), ending.measured);
-        }
-        checks().undecided(new Undecided(stall.invariant(), "the end of the run", 0, stall.detail()));
-        CheckLedger ledger =
-                checks().completed(kernel().hooks().checkActivity(), violation -> atEnd(withGaps(violation)));
-        return new Ending(ledger.violation() == null ? ending.stopped : "VIOLATION", ledger, ending.measured);
     }
 
-    private ProlongedRuns.Attempt attempt(Scenario longer, ProgressListener progress) {
-        SimulatedRun run = new SimulatedRun(longer, seed(), List.of(), Duration.ZERO);
-        InvariantViolation violation = run.end(() -> run.advance(ProgressListener.polling(progress::poll)))
-                .ledger
-                .violation();
+    /** Executes the run, and longer ones if only they can settle what its checks suspect. */
+    private Ending runToVerdict(ProgressListener progress) {
+        Ending ending = end(() -> advance(progress));
+        if (ending.reason == null || !checks().needsLongerRun()) {
+            return ending;
+        }
+        new ProlongedRuns(components(), asAttempt(ending), (longer, question) -> repeat(longer, question, progress))
+                .settle(kernel().nowNanos());
+        return new Ending(
+                ending.reason, checks().completed(kernel().hooks().checkActivity(), this::atEnd), ending.measured);
+    }
+
+    private ProlongedRuns.Attempt repeat(
+            Scenario longer, Suspicions.@Nullable Question question, ProgressListener progress) {
+        SimulatedRun run = new SimulatedRun(() -> {
+            RunComponents components = new RunComponents(longer, seed(), Duration.ZERO);
+            Optional.ofNullable(question).ifPresent(components.suspicions()::ask);
+            return WiredSimulation.of(components, List.of(), node -> node, (node, factory) -> factory);
+        });
+        if (question != null) {
+            run.driver.stayInOrder("it stops once a suspicion is cleared");
+        }
+        return run.asAttempt(run.end(() -> run.advance(ProgressListener.polling(() -> {
+            progress.poll();
+            if (run.components().suspicions().areCleared()) {
+                run.kernel().stop();
+            }
+        }))));
+    }
+
+    private ProlongedRuns.Attempt asAttempt(Ending ending) {
         return new ProlongedRuns.Attempt(
-                longer.duration(),
-                violation,
-                violation == null && run.checks().needsLongerRun(scenario().duration()));
+                scenario().duration(),
+                checks(),
+                ending.ledger,
+                ending.reason == null ? ending.ledger.violation() : null);
     }
 
     private Ending end(Supplier<StopReason> rest) {
-        String stopped = "VIOLATION";
+        StopReason stopped = null;
         CheckLedger ledger;
         try {
             StopReason reason = rest.get();
             checkHungCalls(reason);
             ledger = checks().completed(kernel().hooks().checkActivity(), this::atEnd);
-            stopped = ledger.violation() == null ? reason.name() : stopped;
+            stopped = reason;
         } catch (InvariantViolation e) {
             FailedCode.rethrowOutOfMemory(e);
             if (e.getCause() instanceof LinkageError mismatch && FailedCode.isLinkageFailure(mismatch)) {
@@ -320,9 +331,9 @@ public final class SimulatedRun {
             driver.close();
         }
         ReportedMetrics measured = driver.wired().metrics();
-        if (measured.failure() != null && ledger.violation() == null) {
+        if (measured.failure() != null && (stopped != null || ledger.violation() == null)) {
             ledger = ledger.failing(atEnd(measured.failure()));
-            stopped = "VIOLATION";
+            stopped = null;
         }
         return new Ending(stopped, ledger, measured);
     }
