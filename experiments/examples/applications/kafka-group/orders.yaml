@@ -16,7 +16,7 @@ options:
       log:
         events: {received: 'processed order (?<id>\d+)'}
 checks:
-  delivery: {}
+  delivery: {within: 75s}
 faultModel:
   nodes: [producer, consumer]
   exits: [{nodes: [producer], status: 0}]

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param order whether first deliveries must follow the order of their producer, for each value of the optional field
  *     {@code key} of {@code sent}. That is the order of its acknowledgements, or of the integer field {@code sequence}
  * @param within how long a message may be missing after it was sent, the last fault has healed, and the messages ahead
- *     of it have stopped arriving; null for 15 times the protocol's longest timeout
+ *     of it have stopped arriving; null for no deadline, so that a loss must persist for five more minutes
  */
 public record Delivery(
         String sent,

@@ -21,9 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,7 +36,7 @@ public final class ApplicationChecks {
 
     /** Returns the names under which results list these checks. */
     public static List<String> names(Scenario scenario) {
-        return of(scenario, Optional::empty, sentNanos -> {}, true).stream()
+        return of(scenario, FaultHistory.NONE, new Suspicions(scenario.duration(), false), true).stream()
                 .map(Invariant::name)
                 .toList();
     }
@@ -73,34 +71,36 @@ public final class ApplicationChecks {
     /**
      * Creates the checks of one run.
      *
-     * @param healed returns, at the end of the run, when its last fault healed
-     * @param onTooShort receives when a missing message was sent that only a longer run can decide on
      * @param isOrdered whether the events of different nodes arrive in causal order
      */
-    static List<Invariant> of(
-            Scenario scenario, Supplier<Optional<Duration>> healed, LongConsumer onTooShort, boolean isOrdered) {
+    static List<Invariant> of(Scenario scenario, FaultHistory faults, Suspicions suspicions, boolean isOrdered) {
         GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
-        List<Supplier<ApplicationCheck>> checks = new ArrayList<>();
+        List<IntFunction<ApplicationCheck>> checks = new ArrayList<>();
         MutualExclusion exclusion = scenario.checks().mutualExclusion();
         if (exclusion != null) {
-            checks.add(() -> new ApplicationCheck(new MutualExclusionCheck(exclusion, groups.one()), null, isOrdered));
+            Duration timeScale = Collections.max(ProtocolTimeouts.of(scenario.deployment()));
+            checks.add(group -> new ApplicationCheck(
+                    new MutualExclusionCheck(
+                            exclusion, groups.one(), new IdleLocks(group, timeScale, faults, suspicions)),
+                    null,
+                    isOrdered));
         }
         Delivery delivery = scenario.checks().delivery();
         if (delivery != null) {
-            MissingMessages missing = new MissingMessages(
-                    within(delivery, scenario.deployment()).plus(longestDowntime(scenario)), healed, onTooShort);
-            checks.add(() ->
-                    new ApplicationCheck(new DeliveryCheck(delivery, groups.one(), missing, isOrdered), null, true));
+            Duration within = within(delivery, scenario.deployment()).plus(longestDowntime(scenario));
+            checks.add(group -> {
+                MissingMessages missing =
+                        new MissingMessages(group, within, delivery.within() != null, faults, suspicions);
+                return new ApplicationCheck(new DeliveryCheck(delivery, groups.one(), missing, isOrdered), null, true);
+            });
         }
         InvariantClasses classes = InvariantClasses.of(scenario);
         List<CustomInvariant> custom =
                 Objects.requireNonNullElse(scenario.checks().custom(), List.of());
         IntStream.range(0, custom.size())
-                .forEach(index -> checks.add(() -> new ApplicationCheck(
+                .forEach(index -> checks.add(group -> new ApplicationCheck(
                         classes.create(index, groups.one()), custom.get(index).settings(), isOrdered)));
-        return checks.stream()
-                .map(check -> groups.perGroup(group -> check.get()))
-                .toList();
+        return checks.stream().map(check -> groups.perGroup(check::apply)).toList();
     }
 
     /** Returns a field that a check requires of an event. */

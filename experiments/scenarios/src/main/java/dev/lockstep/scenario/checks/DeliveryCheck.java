@@ -47,6 +47,9 @@ final class DeliveryCheck implements Invariant {
     private final List<Undecided> undecided = new ArrayList<>();
     private long events;
 
+    /** Once two messages share an id, neither a duplicate nor a wrong order can be told. */
+    private boolean hasSharedIds;
+
     /** The messages whose order is known. Sequence numbers may start again when their sender does. */
     private record OrderedStream(int sender, String key, long sinceNanos) {}
 
@@ -89,7 +92,8 @@ final class DeliveryCheck implements Invariant {
             Message message = messages.computeIfAbsent(ApplicationChecks.field(name(), named, "id"), Message::new);
             if (named.name().equals(settings.received())) {
                 receive(message, timeNanos, node);
-            } else if (!message.isSent()) {
+                missing.received(message, timeNanos);
+            } else {
                 send(message, timeNanos, node, named);
             }
             if (message.isReceived()) {
@@ -101,14 +105,20 @@ final class DeliveryCheck implements Invariant {
     }
 
     private void send(Message message, long timeNanos, int node, ApplicationEvent event) {
+        String key = event.fields().getOrDefault("key", "");
+        message.sends++;
+        message.senderStartNanos = restartNanos.getOrDefault(node, 0L);
+        if (message.isSent()) {
+            message.isShared |= message.sender != node || !message.key.equals(key);
+            hasSharedIds |= message.isShared;
+            return;
+        }
+        message.key = key;
         message.sender = node;
         message.sentNanos = timeNanos;
         if (settings.order() && isOrdered) {
             boolean isNumbered = event.fields().containsKey(SEQUENCE);
-            OrderedStream stream = new OrderedStream(
-                    node,
-                    event.fields().getOrDefault("key", ""),
-                    isNumbered ? restartNanos.getOrDefault(node, 0L) : -1);
+            OrderedStream stream = new OrderedStream(node, key, isNumbered ? restartNanos.getOrDefault(node, 0L) : -1);
             places.put(
                     message.id,
                     new Place(stream, isNumbered ? ApplicationChecks.integer(name(), event, SEQUENCE) : events));
@@ -122,9 +132,10 @@ final class DeliveryCheck implements Invariant {
             message.receiver = node;
             message.firstReceivedNanos = timeNanos;
             message.arrival = events;
-        } else if (!settings.duplicates()) {
+        } else if (!settings.duplicates() && !hasSharedIds) {
             throw violation("message " + message.id + " was processed " + firstDelivery(message) + ", and again by "
-                            + cluster.nameOf(node))
+                            + cluster.nameOf(node)
+                            + (message.sends > 1 ? "; its id was sent " + message.sends + " times" : ""))
                     .rule("message-duplicated")
                     .key(message.id)
                     .nodes(IntStream.of(message.receiver, node).distinct().toArray());
@@ -141,7 +152,7 @@ final class DeliveryCheck implements Invariant {
     }
 
     private void requireOrder(Message earlier, Message later) {
-        if (later.arrival < earlier.arrival) {
+        if (later.arrival < earlier.arrival && !hasSharedIds) {
             throw violation(cluster.nameOf(earlier.sender) + " sent message " + earlier.id + " before " + later.id
                             + ", but "
                             + later.id + " was processed " + firstDelivery(later) + ", before " + earlier.id + " "
@@ -163,6 +174,16 @@ final class DeliveryCheck implements Invariant {
         if (consumers.isEmpty()
                 && otherEvents.stream().anyMatch(other -> Suggestions.isMisspelling(other, settings.received()))) {
             return;
+        }
+        List<Message> ambiguous =
+                messages.values().stream().filter(Message::isAmbiguous).toList();
+        if (!ambiguous.isEmpty()) {
+            undecided.add(new Undecided(
+                    name(),
+                    "ambiguous ids",
+                    0,
+                    "ids that were sent more than once (" + MissingMessages.ids(ambiguous)
+                            + ") may hide a loss; make each id unique across producers, keys and restarts"));
         }
         missing.decide(List.copyOf(messages.values()), likelyCause(), endNanos)
                 .ifPresent(reason -> undecided.add(new Undecided(name(), "the end of the run", 0, reason)));

@@ -1,14 +1,17 @@
 package dev.lockstep.scenario.checks;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.scenario.Delivery;
+import dev.lockstep.scenario.checks.FaultHistory.Calm;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Decides at the end of a run whether the messages that have not arrived are lost, in flight, or possibly either. */
@@ -25,15 +28,33 @@ final class MissingMessages {
 
     private static final int MAX_NAMED = 5;
 
+    private static final long MAX_IN_FLIGHT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final int group;
     private final long withinNanos;
-    private final Supplier<Optional<Duration>> healed;
-    private final LongConsumer onTooShort;
+    private final boolean isDeadline;
+    private final FaultHistory faults;
+    private final Suspicions suspicions;
+
+    private record Awaited(int group, String id) {}
+
+    /** The messages of one sender that have one key. */
+    private record Source(int sender, String key) {}
 
     /** The events of one message. */
     static final class Message {
         final String id;
         int sender;
+        String key = "";
         long sentNanos = NEVER;
+        int sends;
+
+        /** Whether its id was also sent by another node, or with another key. */
+        boolean isShared;
+
+        /** When the process started that sent it last. Earlier deliveries cannot belong to that send. */
+        long senderStartNanos;
+
         int receiver;
         long firstReceivedNanos = NEVER;
         final List<Long> receivedNanos = new ArrayList<>();
@@ -52,12 +73,32 @@ final class MissingMessages {
         boolean isReceived() {
             return firstReceivedNanos != NEVER;
         }
+
+        /** Returns whether its id has arrived, but may also stand for a message that has not. */
+        boolean isAmbiguous() {
+            return sends > 1
+                    && isReceived()
+                    && (isShared || receivedNanos.size() < sends || Collections.max(receivedNanos) < senderStartNanos);
+        }
     }
 
-    MissingMessages(Duration within, Supplier<Optional<Duration>> healed, LongConsumer onTooShort) {
-        this.onTooShort = onTooShort;
+    /**
+     * Creates the decision of one group.
+     *
+     * @param isDeadline whether the user has set {@code within}; otherwise only a repeat of full length shows a loss
+     */
+    MissingMessages(int group, Duration within, boolean isDeadline, FaultHistory faults, Suspicions suspicions) {
+        this.group = group;
         this.withinNanos = within.toNanos();
-        this.healed = healed;
+        this.isDeadline = isDeadline;
+        this.faults = faults;
+        this.suspicions = suspicions;
+    }
+
+    void received(Message message, long timeNanos) {
+        if (!message.isAmbiguous()) {
+            suspicions.clear(new Awaited(group, message.id), timeNanos);
+        }
     }
 
     /** Returns how long after the faults a loss shows, if there is no backlog. */
@@ -66,7 +107,7 @@ final class MissingMessages {
     }
 
     /**
-     * Returns why the run cannot decide on a missing message; empty if there is none, or all are in flight.
+     * Returns why the run cannot decide on a missing message; empty if there is none, all are in flight, or a repeat is to decide.
      *
      * @param cause a clause that ends the report of a loss
      * @throws InvariantViolation if a message is lost
@@ -76,33 +117,73 @@ final class MissingMessages {
                 .filter(Message::isSent)
                 .sorted(Comparator.comparingLong(message -> message.sentNanos))
                 .toList();
-        List<Message> missing =
-                sent.stream().filter(message -> !message.isReceived()).toList();
+        List<Message> missing = sent.stream()
+                .filter(message -> !message.isReceived())
+                .filter(message -> !suspicions.isRepeat() || suspicions.awaits(new Awaited(group, message.id)))
+                .toList();
         if (missing.isEmpty()) {
             return Optional.empty();
         }
+        for (Calm calm : faults.calmPeriods(withinNanos, endNanos)) {
+            List<Message> lost = lostIn(calm, missing, all, endNanos);
+            if (!lost.isEmpty()) {
+                throw violation(
+                        lost, sent, calm.untilNanos() - Math.max(lost.get(0).sentNanos, calm.fromNanos()), cause);
+            }
+        }
         String summary = count(missing, sent) + " missing (" + ids(missing) + "), but ";
-        Optional<Duration> faultsEnd = healed.get();
-        if (faultsEnd.isEmpty()) {
+        Optional<Duration> healed = faults.healed();
+        if (healed.isEmpty()) {
             return Optional.of(summary + "a fault never heals; let every fault end");
+        } else if (suspicions.isRepeat() || !isInFlight(missing.get(0), sent, endNanos)) {
+            suspect(missing, summary, Comparators.max(healed.get(), Duration.ofNanos(endNanos)));
         }
-        long healedNanos = faultsEnd.get().toNanos();
-        long dueNanos = Math.min(
-                endNanos - withinNanos, oldestDraining(all, healedNanos, endNanos) - withinNanos / OVERTAKING_DIVISOR);
-        List<Message> lost = missing.stream()
-                .filter(message -> Math.max(message.sentNanos, healedNanos) <= dueNanos)
+        return Optional.empty();
+    }
+
+    private void suspect(List<Message> missing, String summary, Duration calmFrom) {
+        Duration needed = timeToDecide(Duration.ofNanos(withinNanos));
+        String reason = isDeadline || suspicions.isRepeat()
+                ? "it must continue for " + ApplicationChecks.time(needed.toNanos())
+                        + " after the faults and any backlog; raise duration, or lower checks.delivery.within"
+                : "set a deadline with checks.delivery.within";
+        Duration full = suspicions.fullLength();
+        suspicions.raise(
+                new Undecided(
+                        Delivery.NAME,
+                        "the end of the run",
+                        0,
+                        summary + "the run is too short to call that a loss: " + reason),
+                isDeadline && !suspicions.isRepeat() ? Comparators.min(calmFrom.plus(needed), full) : full,
+                missing.stream().map(message -> new Awaited(group, message.id)).toList());
+    }
+
+    /** Returns the missing messages that had to arrive in a period without faults, in the order in which they were sent. */
+    private List<Message> lostIn(Calm calm, List<Message> missing, List<Message> all, long endNanos) {
+        boolean isLast = calm.untilNanos() == endNanos;
+        if (!isDeadline && isLast && suspicions.isRepeatable() && !suspicions.isRepeat()) {
+            return List.of();
+        }
+        long limitNanos = isDeadline || (isLast && suspicions.isRepeat())
+                ? withinNanos
+                : Math.max(withinNanos, ProlongedRuns.MAX_EXTENSION.toNanos());
+        long backlogNanos = oldestDraining(all, calm.fromNanos(), calm.untilNanos());
+        // a backlog cannot hold up a message that later ones with its key have overtaken
+        Map<Source, Long> newestArrived = all.stream()
+                .filter(message -> !message.key.isEmpty()
+                        && message.isReceived()
+                        && message.firstReceivedNanos <= calm.untilNanos() - limitNanos)
+                .collect(Collectors.toMap(
+                        message -> new Source(message.sender, message.key), message -> message.sentNanos, Math::max));
+        return missing.stream()
+                .filter(message -> {
+                    long sinceNanos = Math.max(message.sentNanos, calm.fromNanos());
+                    long servedNanos = Math.max(
+                            backlogNanos, newestArrived.getOrDefault(new Source(message.sender, message.key), NEVER));
+                    return sinceNanos
+                            <= Math.min(calm.untilNanos() - limitNanos, servedNanos - withinNanos / OVERTAKING_DIVISOR);
+                })
                 .toList();
-        if (!lost.isEmpty()) {
-            throw violation(lost, sent, endNanos - Math.max(lost.get(0).sentNanos, healedNanos), cause);
-        }
-        if (isInFlight(missing.get(0), sent, healedNanos, endNanos)) {
-            return Optional.empty();
-        }
-        onTooShort.accept(missing.get(0).sentNanos);
-        return Optional.of(summary + "the run is too short to call that a loss: it must continue for "
-                + ApplicationChecks.time(
-                        timeToDecide(Duration.ofNanos(withinNanos)).toNanos())
-                + " after the faults and any backlog; raise duration, or lower checks.delivery.within");
     }
 
     /**
@@ -117,7 +198,7 @@ final class MissingMessages {
                 .orElse(0);
         return all.stream()
                 .filter(message -> message.receivedNanos.stream()
-                        .filter(nanos -> nanos >= healedNanos)
+                        .filter(nanos -> nanos >= healedNanos && nanos <= endNanos)
                         .limit(MAX_DELIVERIES)
                         .anyMatch(nanos -> nanos > endNanos - withinNanos))
                 .mapToLong(message -> message.isSent() ? message.sentNanos : newestNanos)
@@ -125,41 +206,43 @@ final class MissingMessages {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether producers are still sending, and the message is not much older than others were on arrival. */
-    private static boolean isInFlight(Message oldest, List<Message> sent, long healedNanos, long endNanos) {
-        long latencyNanos = 0;
-        long gapNanos = 0;
-        long lastNanos = NEVER;
-        for (Message message : sent) {
-            if (message.sentNanos >= healedNanos) {
-                latencyNanos = Math.max(latencyNanos, message.firstReceivedNanos - message.sentNanos);
-                gapNanos = Math.max(gapNanos, lastNanos == NEVER ? 0 : message.sentNanos - lastNanos);
-                lastNanos = message.sentNanos;
-            }
-        }
-        return oldest.sentNanos >= healedNanos
-                && endNanos - oldest.sentNanos <= 2 * latencyNanos
-                && endNanos - lastNanos <= 2 * gapNanos;
+    /** Returns whether a message is not much older than recent ones were on arrival. If it was overtaken, a repeat is worth its cost. */
+    private boolean isInFlight(Message oldest, List<Message> sent, long endNanos) {
+        List<Message> recent = sent.stream()
+                .filter(message -> message.isReceived() && message.sentNanos >= endNanos - 2 * MAX_IN_FLIGHT_NANOS)
+                .toList();
+        long ageNanos = endNanos - oldest.sentNanos;
+        return ageNanos <= MAX_IN_FLIGHT_NANOS
+                && recent.stream().anyMatch(message -> ageNanos <= 2 * (message.firstReceivedNanos - message.sentNanos))
+                && !(suspicions.isRepeatable()
+                        && recent.stream().anyMatch(message -> message.sentNanos >= oldest.sentNanos));
     }
 
-    private static InvariantViolation violation(
-            List<Message> lost, List<Message> sent, long waitedNanos, String cause) {
+    private InvariantViolation violation(List<Message> lost, List<Message> sent, long waitedNanos, String cause) {
         Message first = lost.get(0);
         return new InvariantViolation(
                         Delivery.NAME,
                         count(lost, sent) + " lost: " + ids(lost) + ". The first was sent at "
                                 + ApplicationChecks.time(first.sentNanos) + ", and is still missing after "
-                                + ApplicationChecks.time(waitedNanos) + " without faults" + cause)
+                                + ApplicationChecks.time(waitedNanos) + " without faults"
+                                + (lost.size() > 1
+                                        ? "; the last was sent at "
+                                                + ApplicationChecks.time(lost.get(lost.size() - 1).sentNanos)
+                                        : "")
+                                + cause)
                 .rule("message-lost")
                 .key(first.id)
                 .nodes(first.sender);
     }
 
-    private static String count(List<Message> some, List<Message> sent) {
-        return some.size() + " of " + sent.size() + " acknowledged messages " + (some.size() == 1 ? "is" : "are");
+    private String count(List<Message> some, List<Message> sent) {
+        long total = sent.stream()
+                .filter(message -> !suspicions.isBeyondOriginal(message.sentNanos))
+                .count();
+        return some.size() + " of " + total + " acknowledged messages " + (some.size() == 1 ? "is" : "are");
     }
 
-    private static String ids(List<Message> messages) {
+    static String ids(List<Message> messages) {
         return messages.stream()
                 .limit(MAX_NAMED)
                 .map(message -> message.id)

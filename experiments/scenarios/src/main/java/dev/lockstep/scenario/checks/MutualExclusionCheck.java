@@ -22,6 +22,7 @@ final class MutualExclusionCheck implements Invariant {
 
     private final MutualExclusion settings;
     private final Cluster cluster;
+    private final IdleLocks idle;
 
     /** The locks by name, which is empty if the events have none. */
     private final Map<String, Lock> locks = new TreeMap<>();
@@ -43,12 +44,14 @@ final class MutualExclusionCheck implements Invariant {
         private final Map<Long, Claim> byToken = new HashMap<>();
         private @Nullable Claim latest;
         private boolean isHeld;
+        private boolean hasChangedHands;
         private @Nullable Claim highestUse;
     }
 
-    MutualExclusionCheck(MutualExclusion settings, Cluster cluster) {
+    MutualExclusionCheck(MutualExclusion settings, Cluster cluster, IdleLocks idle) {
         this.settings = settings;
         this.cluster = cluster;
+        this.idle = idle;
     }
 
     @Override
@@ -58,7 +61,7 @@ final class MutualExclusionCheck implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ApplicationEvent.class, NodeLifecycle.Crashed.class);
+        return List.of(ApplicationEvent.class, NodeLifecycle.Crashed.class, NodeLifecycle.Started.class);
     }
 
     @Override
@@ -68,10 +71,17 @@ final class MutualExclusionCheck implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (!(event instanceof ApplicationEvent named)) {
-            release(node, "", "");
-            return;
+        if (event instanceof ApplicationEvent named) {
+            observeNamed(timeNanos, node, named);
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            release(node, "", "", false, timeNanos);
+            idle.exited(node, timeNanos);
+        } else {
+            idle.started(node);
         }
+    }
+
+    private void observeNamed(long timeNanos, int node, ApplicationEvent named) {
         String lock = named.fields().getOrDefault(LOCK, "");
         String thread = named.fields().getOrDefault("holder", "");
         if (!settings.fencing() && named.name().equals(settings.acquired())) {
@@ -91,7 +101,7 @@ final class MutualExclusionCheck implements Invariant {
             }
         } else if (named.name().equals(settings.released())) {
             hasSeenRelease = true;
-            release(node, lock, thread);
+            release(node, lock, thread, true, timeNanos);
         }
     }
 
@@ -111,17 +121,33 @@ final class MutualExclusionCheck implements Invariant {
             }
         }
         if (!lock.isHeld) {
-            lock.latest = claim;
-            lock.isHeld = true;
+            grant(name, claim);
         }
     }
 
+    private void grant(String name, Claim claim) {
+        Lock lock = lockNamed(name);
+        boolean isHandover = lock.latest != null && !lock.latest.hasHolderOf(claim);
+        if (isHandover && lock.isHeld) {
+            idle.freed(name, true, claim.timeNanos); // with fencing, a release need not be reported
+        }
+        idle.granted(name, claim.node, isHandover, claim.timeNanos);
+        lock.hasChangedHands |= isHandover;
+        lock.latest = claim;
+        lock.isHeld = true;
+    }
+
     /** An empty name matches every lock or thread. */
-    private void release(int node, String name, String thread) {
+    private void release(int node, String name, String thread, boolean isVoluntary, long timeNanos) {
         locks.forEach((other, lock) -> {
             Claim claim = lock.latest;
-            if (claim != null && claim.node == node && matches(name, other) && matches(thread, claim.thread)) {
+            if (lock.isHeld
+                    && claim != null
+                    && claim.node == node
+                    && matches(name, other)
+                    && matches(thread, claim.thread)) {
                 lock.isHeld = false;
+                idle.freed(other, isVoluntary || (settings.fencing() && !hasSeenRelease), timeNanos);
             }
         });
     }
@@ -132,7 +158,9 @@ final class MutualExclusionCheck implements Invariant {
 
     private void acquireToken(String name, Claim claim) {
         Claim first = lockNamed(name).byToken.putIfAbsent(claim.token, claim);
-        if (first != null && !first.hasHolderOf(claim)) {
+        if (first == null) {
+            grant(name, claim);
+        } else if (!first.hasHolderOf(claim)) {
             throw violation("token " + claim.token + " of " + describe(name) + " went to " + holder(first) + " at "
                             + ApplicationChecks.time(first.timeNanos) + ", and again to " + holder(claim))
                     .rule("token-reused")
@@ -162,7 +190,7 @@ final class MutualExclusionCheck implements Invariant {
         return locks.computeIfAbsent(name, absent -> new Lock());
     }
 
-    private static String describe(String lock) {
+    static String describe(String lock) {
         return lock.isEmpty() ? "the lock" : "lock " + lock;
     }
 
@@ -171,9 +199,20 @@ final class MutualExclusionCheck implements Invariant {
     }
 
     @Override
+    public void finish(long endNanos) {
+        if (handovers > 0) {
+            idle.finish(endNanos);
+        }
+    }
+
+    @Override
     public Examined examined() {
         if (handovers > 0) {
-            return Examined.of(handovers, "handovers");
+            long uncontended = locks.values().stream()
+                    .filter(lock -> lock.latest != null && !lock.hasChangedHands)
+                    .count();
+            return new Examined(
+                    handovers, "handovers", uncontended == 0 ? "" : uncontended + " of the locks had no second holder");
         }
         return Examined.nothing(
                 (settings.fencing() ? "no lock was used with a second token" : "no lock had a second holder")

@@ -199,8 +199,9 @@ public final class RunChecks {
         undecided.addAll(run.unappliedOverrides());
         CheckLedger ledger;
         try {
-            undecided.addAll(suspicions().doubts());
+
             active().forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
+            undecided.addAll(suspicions().doubts());
             undecided.removeAll(withdrawn);
             ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided))
                     .with(known.results())
@@ -296,8 +297,8 @@ public final class RunChecks {
     private void addOfApplication(boolean isOrdered) {
         ApplicationChecks.of(
                         run.scenario(),
-                        () -> run.healing().healedCompletely(run.allFaults()),
-                        sentNanos -> {},
+                        new FaultHistory(run::allFaults, run.healing()::healedCompletely),
+                        suspicions(),
                         isOrdered)
                 .forEach(check -> add(check, null));
     }

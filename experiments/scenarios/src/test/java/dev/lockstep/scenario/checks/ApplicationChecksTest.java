@@ -14,6 +14,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +61,14 @@ class ApplicationChecksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1s 0 acquired; 2s 1 acquired | | FAILED | two holders: node 0 since 1s, and node 1 since 2s
-            1s 0 acquired; 2s 0 released; 3s 1 acquired | | PASSED |
+            1s 0 acquired; 2s 0 released; 3s 1 acquired | | UNDECIDED | has not changed hands since 3s, and is still held
+            1s 0 acquired; 2s 0 released; 29900ms 1 acquired | | PASSED |
             1s 0 acquired; 2s 0 released; 3s 1 acquired | {pause: {node: 0, at: 1500ms, lasts: 5s}} | FAILED | two holders
             1s 0 acquired; 3s 1 acquired | {kill: {node: 0, at: 2s}} | PASSED |
             1s 0 acquired; 3s 1 acquired | {kill: {node: 2, at: 2s}} | FAILED | no event released
-            1s 0 acquired; 2s 0 acquired; 3s 0 released; 4s 2 released; 5s 1 acquired | | PASSED |
+            1s 0 acquired; 2s 0 acquired; 3s 0 released; 4s 2 released; 29900ms 1 acquired | | PASSED |
             1s 0 acquired; 2s 1 released; 3s 1 acquired | | FAILED | two holders
-            1s 0 acquired lock=a; 2s 1 acquired lock=b; 3s 0 released lock=a; 4s 1 acquired lock=a | | PASSED |
+            1s 0 acquired lock=a; 2s 1 acquired lock=b; 3s 0 released lock=a; 29900ms 1 acquired lock=a | | PASSED | 1 of the locks had no second holder
             1s 0 acquired lock=a; 2s 0 released lock=b; 3s 1 acquired lock=a | | FAILED | lock a has two
             1s 0 acquired holder=x; 2s 0 acquired holder=y | | FAILED | node 0 (y)
             1s 0 acquired; 2s 0 released; 3s 0 acquired | | UNDECIDED | no lock had a second holder
@@ -79,7 +80,7 @@ class ApplicationChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2s 1 acquired token=2; 3s 2 used token=1; 4s 2 used token=2; 5s 2 used token=2 | PASSED |
+            2s 1 acquired token=2; 3s 2 used token=1; 4s 2 used token=2; 5s 2 used token=2; 40s 0 acquired token=3 | PASSED |
             2s 1 acquired token=2; 3s 2 used token=2; 4s 2 used token=1 | FAILED | node 2 accepted token 1
             2s 1 acquired token=1 | FAILED | again to node 1
             2s 1 acquired token=2 | UNDECIDED | no event used
@@ -96,17 +97,19 @@ class ApplicationChecksTest {
             | 3s 1 received id=b | | FAILED | 1 of 2 acknowledged messages is lost: a
             | 3s 1 recieved id=b | | UNDECIDED | did you mean recieved?
             within: 1h | 3s 1 received id=b | | UNDECIDED | raise duration
-            | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 20s}} | FAILED | in a repeat of the run with duration=1m
+            | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 20s}} | FAILED | in a repeat of the run with duration=5m30s
             | 3s 1 received id=b | {pause: {node: 2, at: 4s, lasts: 2s}} | FAILED | lost
             | 3s 1 received id=b | {kill: {node: 2, at: 4s}} | UNDECIDED | never heals
+            within: 5s | 3s 1 received id=b | {kill: {node: 2, at: 20s}} | FAILED | missing after 19s
             | 3s 1 received id=b | {trigger: {when: TIMEOUT, nodes: [1], inject: [{pause: {node: 2, lasts: 1s}}]}} | FAILED | lost
             | 3s 1 received id=b | {trigger: {when: TIMEOUT, nodes: [1], inject: [{pause: {node: 2, lasts: 14s}}]}} | FAILED | in a repeat
             | 3s 1 received id=a; 25s 1 received id=a | | FAILED | in a repeat
             | 3s 1 received id=a; 25s 1 received id=unacknowledged | | FAILED | in a repeat
-            | 3s 1 reserved id=b | | FAILED | without faults; there has been no event received
+            | 3s 1 reserved id=b | | FAILED | the last was sent at 2s; there has been no event received
             within: 1h | 3s 1 other | | UNDECIDED | no event received
-            | 3s 1 received id=a; 8s 1 received id=a; 9s 1 received id=a; 25s 1 received id=a | | FAILED | missing after 28s
-            | 3s 1 received id=a; 25s 1 received id=a; 31s 1 received id=b | | UNDECIDED | backlog
+            within: 15s | 3s 1 received id=a; 8s 1 received id=a; 9s 1 received id=a; 25s 1 received id=a | | FAILED | missing after 28s
+            | 3s 1 received id=a; 25s 1 received id=a; 31s 1 received id=b | | PASSED |
+            | 3s 1 received id=a; 325s 1 received id=a | | UNDECIDED | backlog
             duplicates: false | 3s 1 received id=a; 4s 2 received id=a | | FAILED | by node 1 at 3s, and again by node 2
             order: true | 3s 1 received id=a; 4s 1 received id=b; 5s 1 received id=a | | PASSED |
             order: true | 3s 1 received id=b; 4s 1 received id=a | | FAILED | sent message a before b
@@ -138,6 +141,32 @@ class ApplicationChecksTest {
                         + (id == lost ? "" : ";" + (260 + id * serviceMillis) + "ms 1 received id=" + id))
                 .collect(Collectors.joining(";"));
         assertVerdict(scenario("delivery: {}", script, "duration=" + duration), status, null);
+    }
+
+    @Test
+    void aLossThatARepeatConfirmsKeepsTheFingerprintOfTheRun() {
+        String script = "1s 0 sent id=a; 2s 0 sent id=b; 3s 1 received id=b; 40s 0 sent id=c";
+        Run run = Runner.prepare(scenario("delivery: {}", script), 1);
+        RunResult result = run.execute(ProgressListener.NONE);
+
+        assertThat(result.violations().get(0).detail()).contains("1 of 2", "in a repeat");
+        assertThat(result.fingerprint())
+                .isEqualTo(Runner.run(scenario("", script), 1).fingerprint());
+        assertThat(Runner.run(Capsule.of(run, result).resolvedScenario(), 1).violations())
+                .isEqualTo(result.violations());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            undecided: FAIL | 90s 1 received id=a | PASSED |
+            undecided: FAIL | 90s 1 other | FAILED | is lost
+            undecided: FAIL, known: [{name: T-1, check: delivery, message: lost}] | 90s 1 other | UNDECIDED | T-1
+            """)
+    void theRepeatComesBeforeTheVerdict(String checks, String later, CheckStatus status, @Nullable String reason) {
+        assertVerdict(
+                scenario("delivery: {}, " + checks, "1s 0 sent id=a; 2s 0 sent id=b; 3s 1 received id=b;" + later),
+                status,
+                reason);
     }
 
     @Test
@@ -183,8 +212,8 @@ class ApplicationChecksTest {
     void unorderedEventsDecideOnlyLosses() {
         List<Invariant> checks = ApplicationChecks.of(
                 scenario("mutualExclusion: {}, delivery: {order: true}", ""),
-                () -> Optional.of(Duration.ZERO),
-                nanos -> {},
+                FaultHistory.NONE,
+                new Suspicions(Duration.ofMinutes(6), false),
                 false);
         for (Invariant check : checks) {
             List.of(0, 1).forEach(node -> check.observe(1, node, new ApplicationEvent("acquired", Map.of())));
@@ -192,7 +221,8 @@ class ApplicationChecksTest {
             check.observe(1, 1, new ApplicationEvent("received", Map.of("id", "b")));
             assertThat(check.undecided()).extracting(Undecided::reason).containsExactly(ApplicationChecks.UNORDERED);
         }
-        assertThatThrownBy(() -> checks.get(1).finish(Duration.ofMinutes(1).toNanos()))
+        checks.get(1).finish(Duration.ofMinutes(1).toNanos()); // without a deadline or a repeat, it may be late
+        assertThatThrownBy(() -> checks.get(1).finish(Duration.ofMinutes(6).toNanos()))
                 .hasMessageContaining("lost");
     }
 
