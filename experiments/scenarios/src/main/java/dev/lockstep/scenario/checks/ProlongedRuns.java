@@ -16,7 +16,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.PermanentFault;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -130,7 +129,10 @@ public final class ProlongedRuns {
         return all.stream().filter(doubt -> doubt.check().equals(check)).toList();
     }
 
-    /** Doubles the run, without the faults that excuse a stall, until the wait ends or misses its deadline. */
+    /**
+     * Doubles the run, without the faults that excuse a stall, until the wait ends or misses its deadline. A wait that ends leaves
+     * the verdict as it is, because the original run may have served no write at all.
+     */
     private void settleStall() {
         if (withoutClientCollapse(scenario)
                 .map(fixed -> repeater.run(fixed, null))
@@ -157,16 +159,7 @@ public final class ProlongedRuns {
                     "the end of the run",
                     0,
                     asStall(found, last.duration).detail()));
-        } else if (ending.equals(faults)
-                && !isStalled(last)
-                && last.has(Watchdog.NAME, CheckStatus.PASSED)
-                && original.ledger.checks().stream().anyMatch(ProlongedRuns::hasSeenProgress)) {
-            original.checks.withdraw(doubtsOf(Watchdog.NAME, original.ledger.undecided()));
         }
-    }
-
-    private static boolean hasSeenProgress(CheckResult check) {
-        return check.name().equals(Watchdog.NAME) && Objects.requireNonNullElse(check.examined(), 0L) > 0;
     }
 
     private boolean isStalled(Attempt attempt) {
