@@ -25,11 +25,11 @@ public record Quorum(int replicas, int size, @Nullable QuorumRule rule) {
     }
 
     /** Returns a quorum of the given size if the protocol declares none. */
-    Quorum orSize(int assumed) {
+    public Quorum orSize(int assumed) {
         return size == 0 ? new Quorum(replicas, assumed, rule) : this;
     }
 
-    void follow(int node, ProtocolEvent event) {
+    public void follow(int node, ProtocolEvent event) {
         if (rule != null) {
             rule.follow(node, event);
         }
@@ -46,7 +46,7 @@ public record Quorum(int replicas, int size, @Nullable QuorumRule rule) {
     }
 
     /** Returns whether fully connected replicas include a quorum. */
-    boolean existsIn(BitSet connected) {
+    public boolean existsIn(BitSet connected) {
         return connected.stream().anyMatch(leader -> isLedBy(leader, connected));
     }
 
@@ -82,7 +82,7 @@ public record Quorum(int replicas, int size, @Nullable QuorumRule rule) {
     }
 
     /** Explains why there is no quorum while at most this many replicas are connected. */
-    String obstacle(int connected) {
+    public String obstacle(int connected) {
         return rule != null && connected >= size
                 ? rule.obstacle()
                 : "at most " + connected + " of " + replicas + " replicas connected, " + size + " required";

@@ -5,16 +5,17 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.measure.waits.AnySuccess;
+import dev.lockstep.measure.waits.AwaitedOperation;
+import dev.lockstep.measure.waits.Backlog;
+import dev.lockstep.measure.waits.ClientWaits;
+import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.OperationTable;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,23 +51,12 @@ public final class Recovery implements Invariant {
     private final Backlog backlog;
     private final long healedNanos;
     private final long boundNanos;
-    private final OperationTable<Invocation> pending = new OperationTable<>();
-    private final BitSet byzantine = new BitSet();
+    private final ClientWaits waits = new ClientWaits();
 
     /** The clients that have invoked an operation. */
     private final BitSet clients = new BitSet();
-    /**
-     * Operations in invocation order, so that the head is due first. Successful ones are skipped when they become due.
-     */
-    private final Queue<Invocation> due = new ArrayDeque<>();
 
     private final AnySuccess anySuccess;
-
-    /** The operations in flight, including those invoked before the healing. */
-    private long inFlight;
-
-    /** Whether the latest completion, at any time, was not a success. */
-    private boolean hasLastFailed;
 
     private long invoked;
     private long succeeded;
@@ -106,7 +96,7 @@ public final class Recovery implements Invariant {
     }
 
     private boolean hasNoCorrectClient() {
-        return !clients.isEmpty() && clients.stream().allMatch(byzantine::get);
+        return !clients.isEmpty() && clients.stream().allMatch(waits::isByzantine);
     }
 
     @Override
@@ -116,48 +106,33 @@ public final class Recovery implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof NodeLifecycle.Compromised && node >= 0) {
-            byzantine.set(node);
-        }
-        if (event instanceof ClientEvent.Invoked) {
-            inFlight++;
-            clients.set(node);
-        } else if (event instanceof ClientEvent.Succeeded
-                || event instanceof ClientEvent.Failed
-                || event instanceof ClientEvent.Abandoned) {
-            inFlight--;
-            hasLastFailed = !(event instanceof ClientEvent.Succeeded);
-        }
-        if (timeNanos < healedNanos) {
-            return;
-        }
+        AwaitedOperation operation = waits.operationOf(timeNanos, event);
         check(timeNanos);
-        followAfterHealing(timeNanos, node, event);
+        if (operation != null) {
+            clients.set(node);
+            if (timeNanos >= healedNanos) {
+                followAfterHealing(timeNanos, operation, event);
+            }
+        }
+        waits.follow(timeNanos, node, event, operation);
     }
 
-    private void followAfterHealing(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof ClientEvent.Invoked invoked) {
-            this.invoked++;
-            Invocation operation = new Invocation(invoked.operationId(), node, timeNanos);
-            pending.put(operation);
-            due.add(operation);
-        } else if (event instanceof ClientEvent.Succeeded success) {
-            Invocation operation = pending.remove(success.operationId());
-            backlog.succeeded(operation == null ? healedNanos : operation.invokedNanos, timeNanos);
-            if (operation != null && !byzantine.get(node)) {
+    private void followAfterHealing(long timeNanos, AwaitedOperation operation, ProtocolEvent event) {
+        boolean isOwed = operation.isAwaited() && operation.startNanos >= healedNanos;
+        if (event instanceof ClientEvent.Invoked) {
+            invoked++;
+        } else if (event instanceof ClientEvent.Succeeded) {
+            backlog.succeeded(Math.max(healedNanos, operation.startNanos), timeNanos);
+            if (isOwed) {
                 succeeded++;
                 anySuccess.record();
             }
-        } else if (event instanceof ClientEvent completion && !byzantine.get(node)) {
-            followFailure(node, completion);
+        } else if (isOwed && operation.startNanos >= allowance.failuresUntil.toNanos()) {
+            followFailure(operation.client(), (ClientEvent) event);
         }
     }
 
     private void followFailure(int node, ClientEvent completion) {
-        Invocation operation = pending.remove(completion.operationId());
-        if (operation == null || operation.invokedNanos < allowance.failuresUntil.toNanos()) {
-            return;
-        }
         if (allowance.laterFailures != null) {
             excusedFailures++;
         } else {
@@ -179,12 +154,13 @@ public final class Recovery implements Invariant {
     @Override
     public List<Undecided> undecided() {
         String about = "operations invoked after " + DurationText.formatNanos(healedNanos);
+        AwaitedOperation due = waits.due();
         if (excusedFailures > 0) {
             return List.of(new Undecided(
                     NAME, about, excusedFailures, "some did not succeed, but " + allowance.laterFailures));
-        } else if (!due.isEmpty() && due.element().invokedNanos < endNanos - boundNanos) {
+        } else if (due != null && due.startNanos < endNanos - boundNanos) {
             return List.of(
-                    new Undecided(NAME, about, pending.size(), "a backlog was still draining when the run ended"));
+                    new Undecided(NAME, about, waits.pending(), "a backlog was still draining when the run ended"));
         }
         if (succeeded > 0 || hasNoCorrectClient() || (anySuccess.hasOccurred() && isIdle())) {
             return List.of();
@@ -197,34 +173,31 @@ public final class Recovery implements Invariant {
 
     /** Returns whether the group was last seen serving, and has nothing in flight except very recent operations. */
     private boolean isIdle() {
-        return !hasLastFailed
-                && inFlight == pending.size()
-                && pending.rows().stream()
-                        .allMatch(operation -> endNanos - operation.invokedNanos <= ServedOperations.MIN_STALL_NANOS);
+        return !waits.all.isFailing()
+                && waits.operations()
+                        .allMatch(operation ->
+                                operation.startNanos >= Math.max(healedNanos, endNanos - Wait.MIN_STALL_NANOS));
     }
 
     private void check(long timeNanos) {
-        for (Invocation head = due.peek();
-                head != null && head.invokedNanos < timeNanos - boundNanos;
-                head = due.peek()) {
-            if (pending.get(head.id()) != null && !byzantine.get(head.client)) {
-                if (backlog.isDrainingAheadOf(head.invokedNanos, timeNanos)) {
-                    return;
-                }
-                throw late(head);
-            }
-            due.remove();
-            pending.remove(head.id());
+        AwaitedOperation due = waits.due();
+        while (due != null && due.startNanos < healedNanos) {
+            due = waits.skip();
+        }
+        if (due != null
+                && due.startNanos < timeNanos - boundNanos
+                && !backlog.isDrainingAheadOf(due.startNanos, timeNanos)) {
+            throw late(due);
         }
     }
 
-    private InvariantViolation late(Invocation operation) {
-        return violation("operation " + operation.id() + " of client " + operation.client + ", invoked at "
-                        + DurationText.formatNanos(operation.invokedNanos) + ", had not succeeded "
+    private InvariantViolation late(AwaitedOperation operation) {
+        return violation("operation " + operation.id() + " of client " + operation.client() + ", invoked at "
+                        + DurationText.formatNanos(operation.startNanos) + ", had not succeeded "
                         + DurationText.formatNanos(boundNanos) + " later, though all faults had healed at "
                         + DurationText.formatNanos(healedNanos))
                 .rule("operation-overdue")
-                .nodes(operation.client)
+                .nodes(operation.client())
                 .operation(operation.id());
     }
 }

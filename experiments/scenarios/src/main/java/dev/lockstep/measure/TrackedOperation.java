@@ -1,16 +1,12 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.measure.waits.AwaitedOperation;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationTable;
 import org.jspecify.annotations.Nullable;
 
 /** An invoked operation, as the metrics and checks of a run share it. A check keeps its state per operation here. */
-final class TrackedOperation extends OperationTable.Row {
-
-    final Operation request;
-    final boolean isReadOnly;
-    final long startNanos;
+final class TrackedOperation extends AwaitedOperation {
 
     /** The node that invoked the operation, as the owner of the table numbers it. */
     final int node;
@@ -22,10 +18,7 @@ final class TrackedOperation extends OperationTable.Row {
     LinearizabilityProof.@Nullable Pending inProof;
 
     private TrackedOperation(long timeNanos, int node, ClientEvent.Invoked invoked) {
-        super(invoked.operationId());
-        this.request = invoked.operation();
-        this.isReadOnly = request.isReadOnly();
-        this.startNanos = timeNanos;
+        super(timeNanos, invoked);
         this.node = node;
     }
 

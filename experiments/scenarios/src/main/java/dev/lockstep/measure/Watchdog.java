@@ -6,6 +6,11 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.measure.waits.AnySuccess;
+import dev.lockstep.measure.waits.AwaitedOperation;
+import dev.lockstep.measure.waits.ClientStarvation;
+import dev.lockstep.measure.waits.ClientWaits;
+import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -15,7 +20,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +37,11 @@ public final class Watchdog implements Invariant {
     @Internal
     public static final String NAME = "progress";
 
-    /** Fewer unserved reads or writes may be isolated lost requests. */
-    private static final int MIN_STARVED = 5;
-
     private final Cluster cluster;
     private final long timeoutNanos;
-    private final long[] inFlight;
-    private final BitSet byzantine = new BitSet();
+    private final ClientWaits waits;
     private final BitSet down = new BitSet();
-    private long totalInFlight;
+
     private long waitingSinceNanos;
 
     private final Quorum quorum;
@@ -51,11 +51,8 @@ public final class Watchdog implements Invariant {
     private boolean isReachable = true;
     private long reachabilityChangedNanos;
 
-    private final ServedOperations all = new ServedOperations();
-    private final ServedOperations reads = new ServedOperations();
-    private final ServedOperations writes = new ServedOperations();
-    private OperationLookup lookup = OperationLookup.withOwnTable();
-    private boolean rejectsReads;
+    /** Null unless the operations are shared with the metrics. */
+    private @Nullable OperationLookup lookup;
 
     /** The last time at which a client was waiting for a response. */
     private long unservedUntilNanos;
@@ -107,7 +104,7 @@ public final class Watchdog implements Invariant {
         this.starvation = starvation;
         this.cluster = group;
         this.timeoutNanos = timeout.toNanos();
-        this.inFlight = new long[group.clients()];
+        this.waits = starvation == null ? new ClientWaits() : starvation.waits();
         this.quorum = quorum;
 
         this.connectivity = new QuorumConnectivity(group, localId);
@@ -144,7 +141,7 @@ public final class Watchdog implements Invariant {
             return;
         }
         check(timeNanos);
-        TrackedOperation operation = operationOf(timeNanos, node, event);
+        AwaitedOperation operation = operationOf(timeNanos, node, event);
         if (starvation != null) {
             starvation.observe(timeNanos, node, event, operation);
         }
@@ -161,18 +158,25 @@ public final class Watchdog implements Invariant {
         if (timeNanos != waitingSinceNanos && event.isProgress()) {
             waitingSinceNanos = timeNanos;
         }
-        if (cluster.isClient(node) && !byzantine.get(node)) {
-            followClient(timeNanos, node, event, operation != null && operation.isReadOnly);
+        if (cluster.isClient(node)) {
+            waitingSinceNanos = waits.pending() == 0 ? timeNanos : waitingSinceNanos;
+            waits.follow(timeNanos, node, event, operation);
+            if (waits.all.succeeded() > 0) {
+                anySuccess.record();
+            }
         } else if ((event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Started)
                 && cluster.isReplica(node)) {
             down.set(node, event instanceof NodeLifecycle.Crashed);
         }
     }
 
-    private @Nullable TrackedOperation operationOf(long timeNanos, int node, ProtocolEvent event) {
-        return cluster.isClient(node) && OperationLookup.isClientEvent(event)
-                ? lookup.follow(timeNanos, node, (ClientEvent) event)
-                : null;
+    private @Nullable AwaitedOperation operationOf(long timeNanos, int node, ProtocolEvent event) {
+        if (!cluster.isClient(node) || !OperationLookup.isClientEvent(event)) {
+            return null;
+        }
+        return lookup == null
+                ? waits.operationOf(timeNanos, event)
+                : lookup.follow(timeNanos, node, (ClientEvent) event);
     }
 
     @Override
@@ -180,9 +184,7 @@ public final class Watchdog implements Invariant {
         if (waiver != null) {
             return;
         }
-        if (totalInFlight > 0) {
-            unservedUntilNanos = endNanos;
-        }
+        unservedUntilNanos = waits.wantedUntil(endNanos);
         applyRule(endNanos);
         check(endNanos);
         if (starvation != null) {
@@ -192,7 +194,7 @@ public final class Watchdog implements Invariant {
 
     @Override
     public Examined examined() {
-        return waiver == null ? Examined.of(all.invoked(), "operations") : Examined.nothing(waiver);
+        return waiver == null ? Examined.of(waits.invoked(), "operations") : Examined.nothing(waiver);
     }
 
     @Override
@@ -209,23 +211,21 @@ public final class Watchdog implements Invariant {
             return List.of(throttledStall);
         }
         boolean isDown = down.cardinality() == cluster.replicas();
-        if (all.invoked() == 0 && anySuccess.hasOccurred() && (isDown || !isReachable)) {
+        if (waits.invoked() == 0 && anySuccess.hasOccurred() && (isDown || !isReachable)) {
             String state = isDown ? "all replicas down" : whyUnreachable();
             return List.of(new Undecided(NAME, "the whole run", 0, "it got no operations; at the end: " + state));
         }
-        if (all.invoked() > 0 && all.succeeded() == 0 && !hasOnlyJustBegun()) {
-            return stall(all, "no operation succeeded");
+        if (waits.invoked() > 0 && waits.all.succeeded() == 0 && !hasOnlyJustBegun()) {
+            return stall(waits.all, "no operation succeeded");
         }
-        if (all.isStalled(unservedUntilNanos, timeoutNanos)) {
-            return stall(all, "operations stopped succeeding before the run ended");
+        if (waits.all.isStalled(unservedUntilNanos, timeoutNanos)) {
+            return stall(waits.all, "operations stopped succeeding before the run ended");
         }
-        if (isStarved(writes)) {
-            return stall(writes, "only reads succeeded at the end of the run");
+        if (isStarved(waits.writes)) {
+            return stall(waits.writes, "only reads succeeded at the end of the run");
         }
-        // a protocol that serves no reads rejects each of them
-        boolean servesReads = reads.succeeded() > 0 || !rejectsReads;
-        return servesReads && isStarved(reads)
-                ? stall(reads, "only writes succeeded at the end of the run")
+        return waits.servesReads() && isStarved(waits.reads)
+                ? stall(waits.reads, "only writes succeeded at the end of the run")
                 : List.of();
     }
 
@@ -233,20 +233,19 @@ public final class Watchdog implements Invariant {
     private boolean hasOnlyJustBegun() {
         return anySuccess.hasOccurred()
                 && isReachable
-                && totalInFlight == all.invoked()
-                && totalInFlight < MIN_STARVED
-                && !all.isStalled(unservedUntilNanos, timeoutNanos);
+                && waits.pending() == waits.invoked()
+                && waits.pending() < Wait.MIN_FAILURES
+                && !waits.all.isStalled(unservedUntilNanos, timeoutNanos);
     }
 
-    private boolean isStarved(ServedOperations kind) {
-        return kind.unserved() >= MIN_STARVED && kind.isStalled(unservedUntilNanos, timeoutNanos);
+    private boolean isStarved(Wait kind) {
+        return kind.unserved() >= Wait.MIN_FAILURES && kind.isStalled(unservedUntilNanos, timeoutNanos);
     }
 
-    private List<Undecided> stall(ServedOperations operations, String symptom) {
-        String since =
-                DurationText.formatNanos(isReachable ? operations.unservedFromNanos() : reachabilityChangedNanos);
+    private List<Undecided> stall(Wait operations, String symptom) {
+        String since = DurationText.formatNanos(isReachable ? operations.sinceNanos() : reachabilityChangedNanos);
         return List.of(new Undecided(
-                NAME, "the period since " + since, totalInFlight, isReachable ? symptom : whyUnreachable()));
+                NAME, "the period since " + since, waits.pending(), isReachable ? symptom : whyUnreachable()));
     }
 
     private String whyUnreachable() {
@@ -256,36 +255,6 @@ public final class Watchdog implements Invariant {
         }
         return (connectivity.maxConnected() < quorum.size() ? "no quorum (" : "no connected replica could lead (")
                 + obstacle + ")";
-    }
-
-    private void followClient(long timeNanos, int node, ProtocolEvent event, boolean isRead) {
-        int client = node - cluster.replicas();
-        if (event instanceof ClientEvent.Invoked) {
-            if (totalInFlight == 0) {
-                waitingSinceNanos = timeNanos;
-            }
-            all.invoke(timeNanos);
-            if (isRead) {
-                reads.invoke(timeNanos);
-            } else {
-                writes.invoke(timeNanos);
-            }
-            change(client, 1);
-        } else if (event instanceof ClientEvent.Succeeded) {
-            change(client, -1);
-            anySuccess.record();
-            all.succeed(timeNanos, totalInFlight > 0);
-            (isRead ? reads : writes).succeed(timeNanos, false);
-        } else if (event instanceof ClientEvent.Failed || event instanceof ClientEvent.Abandoned) {
-            rejectsReads |= isRead && event instanceof ClientEvent.Failed;
-            change(client, -1);
-            unservedUntilNanos = timeNanos;
-        } else if (event instanceof NodeLifecycle.Crashed) {
-            change(client, -inFlight[client]);
-        } else if (event instanceof NodeLifecycle.Compromised) {
-            change(client, -inFlight[client]);
-            byzantine.set(node);
-        }
     }
 
     private void followFault(long timeNanos, FaultEvent event) {
@@ -307,7 +276,7 @@ public final class Watchdog implements Invariant {
      * depends on it.
      */
     private void applyRule(long timeNanos) {
-        if (quorum.rule() != null && totalInFlight > 0 && isReachable) {
+        if (quorum.rule() != null && waits.pending() > 0 && isReachable) {
             updateReachability(timeNanos);
         }
     }
@@ -325,8 +294,8 @@ public final class Watchdog implements Invariant {
             return;
         }
         applyRule(timeNanos);
-        if (totalInFlight > 0 && isReachable && !isExcusedByThrottling(sinceNanos, timeNanos)) {
-            throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + totalInFlight
+        if (waits.pending() > 0 && isReachable && !isExcusedByThrottling(sinceNanos, timeNanos)) {
+            throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + waits.pending()
                             + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
                     .rule("stalled")
                     .nodes(waitingClients());
@@ -345,21 +314,17 @@ public final class Watchdog implements Invariant {
             throttledStall = new Undecided(
                     NAME,
                     "the period since " + DurationText.formatNanos(sinceNanos),
-                    totalInFlight,
+                    waits.pending(),
                     "a stall exceeded the watchdog timeout while a bandwidth limit was busy");
         }
         return true;
     }
 
     private int[] waitingClients() {
-        return IntStream.range(0, inFlight.length)
-                .filter(client -> inFlight[client] > 0)
-                .map(client -> cluster.replicas() + client)
+        return waits.operations()
+                .mapToInt(AwaitedOperation::client)
+                .distinct()
+                .sorted()
                 .toArray();
-    }
-
-    private void change(int client, long difference) {
-        inFlight[client] += difference;
-        totalInFlight += difference;
     }
 }

@@ -11,6 +11,8 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.measure.waits.AnySuccess;
+import dev.lockstep.measure.waits.Backlog;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation.Get;

@@ -1,7 +1,7 @@
 package dev.lockstep.scenario.checks;
 
 import dev.lockstep.kernel.Simulation;
-import dev.lockstep.measure.UnservedInterval;
+import dev.lockstep.measure.waits.UnservedInterval;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;

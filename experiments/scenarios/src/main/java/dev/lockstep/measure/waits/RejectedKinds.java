@@ -1,20 +1,21 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import static dev.lockstep.measure.StablePeriod.NEVER;
+import static dev.lockstep.measure.waits.StablePeriod.NEVER;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.OperationKind;
+import java.util.ArrayDeque;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 
 /**
  * Finds a kind of operation that a group never serves, and promptly fails while it serves other kinds. Overload cannot
@@ -32,8 +33,8 @@ final class RejectedKinds {
     private boolean wasDisturbed;
 
     private static final class Attempts {
-        /** Invocation times by operation id, oldest first. */
-        final Map<Long, Long> pending = new LinkedHashMap<>();
+        /** The oldest pending operation, and those invoked after it. */
+        final Queue<AwaitedOperation> invoked = new ArrayDeque<>();
 
         /** The failures that no fault explains. */
         int failures;
@@ -66,26 +67,28 @@ final class RejectedKinds {
     }
 
     /** Follows the invocation or completion of an operation. */
-    void follow(long timeNanos, int client, OperationKind kind, ProtocolEvent event) {
+    void follow(long timeNanos, AwaitedOperation operation, OperationKind kind, ProtocolEvent event) {
         hasServed |= event instanceof ClientEvent.Succeeded;
         Attempts attempts = unserved.get(kind);
         if (attempts == null) {
             return;
         }
-        if (event instanceof ClientEvent.Invoked invoked) {
-            attempts.pending.put(invoked.operationId(), timeNanos);
+        if (event instanceof ClientEvent.Invoked) {
+            attempts.invoked.add(operation);
         } else if (event instanceof ClientEvent.Failed failed) {
-            fail(timeNanos, client, attempts, failed.operationId(), failed.reason());
+            fail(timeNanos, operation.client, attempts, failed.reason());
         } else if (event instanceof ClientEvent.Abandoned abandoned) {
-            fail(timeNanos, client, attempts, abandoned.operationId(), abandoned.reason());
+            fail(timeNanos, operation.client, attempts, abandoned.reason());
         } else {
             unserved.remove(kind);
         }
     }
 
-    private void fail(long timeNanos, int client, Attempts attempts, long id, String reason) {
-        long oldestNanos = attempts.pending.values().stream().findFirst().orElse(timeNanos);
-        attempts.pending.remove(id);
+    private void fail(long timeNanos, int client, Attempts attempts, String reason) {
+        while (!attempts.invoked.element().isAwaited()) {
+            attempts.invoked.remove();
+        }
+        long oldestNanos = attempts.invoked.element().startNanos;
         if (wasDisturbed && (oldestNanos < period.owedNanos() || !period.owesProgressTo(client))) {
             return;
         }
@@ -132,7 +135,7 @@ final class RejectedKinds {
     }
 
     private static String describe(OperationKind kind, Attempts attempts) {
-        return "no " + kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
+        return "no " + Wait.nameOf(kind)
                 + " ever succeeded, although other operations did: " + attempts.failures + " failed, the last with \""
                 + attempts.lastReason + "\"";
     }

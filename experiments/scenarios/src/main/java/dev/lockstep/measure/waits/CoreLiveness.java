@@ -1,22 +1,22 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LivenessRule;
+import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * scenario cannot make the check require progress that the protocol does not guarantee. Deadlines restart whenever the
  * core changes or progress is not required.
  */
-@Internal
 public final class CoreLiveness implements Invariant {
 
     /** The name of the check. */
@@ -50,7 +49,8 @@ public final class CoreLiveness implements Invariant {
     private final LivenessGuarantees guarantees;
     private final long limitNanos;
     private final LastingFaults faults;
-    private final ClientProgress[] clients;
+    private final ClientWaits waits;
+    private final Backlog backlog;
     private final long[] positions;
 
     /** For each replica, the time since which it has lagged without advancing. */
@@ -80,11 +80,12 @@ public final class CoreLiveness implements Invariant {
         limitNanos = demand.limit.toNanos();
         isOptional = demand.isOptional;
         faults = new LastingFaults(group, idInRun, demand.from.toNanos());
-        Backlog backlog = new Backlog(demand.backlog, limitNanos);
-        clients = Stream.generate(() ->
-                        new ClientProgress(guarantees.servesReads(), guarantees.completesEveryOperation(), backlog))
-                .limit(group.clients())
-                .toArray(ClientProgress[]::new);
+        backlog = new Backlog(demand.backlog, limitNanos);
+        waits = new ClientWaits(
+                group.replicas(),
+                group.clients(),
+                false,
+                guarantees.servesReads() ? Set.of() : Set.of(OperationKind.GET));
         positions = new long[group.replicas()];
         stuckNanos = new long[group.replicas()];
         Arrays.fill(stuckNanos, NEVER);
@@ -109,11 +110,11 @@ public final class CoreLiveness implements Invariant {
         if (!group.isClient(node)) {
             return;
         }
-        if (event instanceof ClientEvent operation) {
-            progressOf(node).follow(timeNanos, operation);
-            succeeded += event instanceof ClientEvent.Succeeded && timeNanos >= owedNanos ? 1 : 0;
-        } else if (event instanceof NodeLifecycle.Crashed) {
-            progressOf(node).crash();
+        AwaitedOperation operation = waits.operationOf(timeNanos, event);
+        waits.follow(timeNanos, node, event, operation);
+        if (operation != null && event instanceof ClientEvent.Succeeded) {
+            backlog.succeeded(operation.startNanos, timeNanos);
+            succeeded += timeNanos >= owedNanos ? 1 : 0;
         }
     }
 
@@ -154,8 +155,11 @@ public final class CoreLiveness implements Invariant {
         if (suspicion != null) {
             return "the run ended before a deadline: " + suspicion.detail();
         }
+        BitSet waiting = new BitSet();
+        waits.operations().filter(this::isOwed).forEach(operation -> waiting.set(operation.client));
         for (int client : core.clients().stream().toArray()) {
-            if (progressOf(client).isUnserved(owedNanos)) {
+            Wait wait = waits.of(client, null);
+            if (wait.lastSuccessNanos < owedNanos && (wait.lastFailureNanos >= owedNanos || waiting.get(client))) {
                 return "the run ended before an operation of client " + client + " succeeded or reached its deadline";
             }
         }
@@ -177,7 +181,8 @@ public final class CoreLiveness implements Invariant {
             owedNanos = nowNanos;
         }
         if (isFirst || owedNanos == nowNanos) {
-            Arrays.stream(clients).forEach(ClientProgress::excuse);
+            waits.ofClients.forEach(Wait::excuse);
+            waits.rewind();
             Arrays.fill(stuckNanos, NEVER);
         }
         nextSampleNanos = nowNanos + 1 + limitNanos / SAMPLES_PER_LIMIT;
@@ -208,14 +213,40 @@ public final class CoreLiveness implements Invariant {
         }
     }
 
+    /** A client need not retry an operation that was lost earlier, unless the protocol guarantees it or the operation blocks the client. */
+    private boolean isOwed(AwaitedOperation operation) {
+        return core.clients().get(operation.client)
+                && waits.hasRowsFor(waits.kindOf(operation))
+                && (guarantees.completesEveryOperation()
+                        || operation.startNanos >= owedNanos
+                        || waits.of(operation.client, null).lastSuccessNanos < owedNanos);
+    }
+
     private @Nullable InvariantViolation overdue(long nowNanos, long allowedNanos, boolean excusesBacklog) {
-        for (int client : core.clients().stream().toArray()) {
-            ClientProgress.Wait wait = progressOf(client).overdue(owedNanos, nowNanos, allowedNanos, excusesBacklog);
-            if (wait != null) {
-                return violation("client " + client + " " + wait.symptom() + " since " + time(wait.sinceNanos()))
-                        .rule(wait.rule())
-                        .nodes(client)
-                        .operation(wait.operation());
+        AwaitedOperation due = waits.due();
+        while (due != null && !isOwed(due)) {
+            due = waits.skip();
+        }
+        if (due != null
+                && nowNanos - Math.max(due.startNanos, owedNanos) > allowedNanos
+                && !(excusesBacklog && backlog.isDrainingAheadOf(due.startNanos, nowNanos))) {
+            return violation("client " + due.client + " has waited for operation " + due.id() + ", a "
+                            + (due.isReadOnly ? "read" : "write") + ", since " + time(due.startNanos))
+                    .rule("operation-overdue")
+                    .nodes(due.client)
+                    .operation(due.id());
+        }
+        for (Wait wait : waits.ofClients) {
+            if (wait.failures >= wait.minFailures()
+                    && wait.lastFailureNanos - wait.firstFailureNanos > allowedNanos
+                    && core.clients().get(wait.client)) {
+                String operations =
+                        wait.kind == null ? "operations" : wait.kind == OperationKind.GET ? "reads" : "writes";
+                return violation("client " + wait.client + " has had " + wait.failures + " " + operations
+                                + " fail and none succeed since " + time(wait.firstFailureNanos))
+                        .rule("client-starved")
+                        .nodes(wait.client)
+                        .operation(wait.lastFailedId);
             }
         }
         LivenessRule rule = guarantees.rule();
@@ -234,10 +265,6 @@ public final class CoreLiveness implements Invariant {
 
     private long front() {
         return Arrays.stream(positions).max().orElseThrow();
-    }
-
-    private ClientProgress progressOf(int client) {
-        return clients[client - group.replicas()];
     }
 
     private String describeCore() {

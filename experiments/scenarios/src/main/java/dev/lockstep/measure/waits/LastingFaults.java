@@ -1,4 +1,4 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;

@@ -1,6 +1,5 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
 import java.util.BitSet;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The scenario-specific limits beyond which an unserved client is a failure. They are consulted only for long waits.
  */
-@Internal
 public interface ProgressLimits {
 
     /** The lower bound on {@link #limit}. */

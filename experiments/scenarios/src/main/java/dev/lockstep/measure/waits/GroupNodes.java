@@ -1,6 +1,5 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
@@ -11,5 +10,4 @@ import java.util.function.IntUnaryOperator;
  * @param idInRun maps a group-local id to its run-wide id
  * @param isMember tests whether a run-wide id belongs to the group
  */
-@Internal
 public record GroupNodes(Cluster run, Cluster group, IntUnaryOperator idInRun, IntPredicate isMember) {}

@@ -1,24 +1,20 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import static dev.lockstep.measure.StablePeriod.NEVER;
+import static dev.lockstep.measure.waits.StablePeriod.NEVER;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.node.Internal;
+import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.KeyValueOperation;
-import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -29,28 +25,9 @@ import org.jspecify.annotations.Nullable;
  * none of one kind, succeeds within the limit of a {@link StablePeriod} in which progress is required. The verdict is
  * deferred to the end of the run, when it is known whether the replicas were overloaded.
  */
-@Internal
 public final class ClientStarvation {
 
-    private static final OperationKind[] KINDS = OperationKind.values();
-
-    /** The slot for a client's operations of all kinds. The per-kind slots precede it. */
-    private static final int ALL = KINDS.length;
-
-    private static final int SLOTS = ALL + 1;
-
     private static final long MIN_LIMIT_NANOS = ProgressLimits.MIN_LIMIT.toNanos();
-
-    /** A success within this time shows that the group is not draining a backlog. */
-    private static final long PROMPT_NANOS = MIN_LIMIT_NANOS / 4;
-
-    /** A group that promptly serves this fraction of the other operations is not overloaded. */
-    private static final double MOSTLY = 0.9;
-
-    /** Fewer consecutive failures may result from conflicts or from unlucky choices of replica. */
-    private static final int MIN_FAILURES = 5;
-
-    private static final int MIN_FAILURES_OF_KIND = 20;
 
     /** Consecutive losses that are less likely than this are not attributed to the network. */
     private static final double NEGLIGIBLE = 1e-9;
@@ -67,19 +44,10 @@ public final class ClientStarvation {
     private final StablePeriod period;
     private final RejectedKinds rejectedKinds;
 
-    /** Indexed by client and kind; created on first use. */
-    private final @Nullable UnservedOperations[] unserved;
-
-    private final List<UnservedOperations> inUse = new ArrayList<>();
-
+    private final ClientWaits waits;
     private final BitSet exempt = new BitSet();
     private final Set<OperationKind> rejected = EnumSet.noneOf(OperationKind.class);
     private final Set<OperationKind> succeeded = EnumSet.noneOf(OperationKind.class);
-
-    private long invoked;
-    private long servedPromptly;
-    private long lastSuccessNanos;
-    private long lastWriteNanos;
 
     /**
      * The number of consecutive lost operations that the network and the faults of this period cannot plausibly
@@ -97,107 +65,74 @@ public final class ClientStarvation {
         this.limits = limits;
         this.period = new StablePeriod(nodes, guarantees, limits);
         this.rejectedKinds = new RejectedKinds(limits, period);
-        this.unserved = new UnservedOperations[cluster.clients() * SLOTS];
-        this.implausibleLosses = implausibleLosses();
+        Set<OperationKind> ignored = EnumSet.allOf(OperationKind.class);
+        ignored.removeIf(kind -> !Boolean.FALSE.equals(limits.supports(kind)));
+        this.waits = new ClientWaits(cluster.replicas(), cluster.clients(), true, ignored);
+        updateWhatIsOwed();
+    }
+
+    /** Returns the table that this rule reads. The caller applies each event to it, after {@link #observe}. */
+    public ClientWaits waits() {
+        return waits;
+    }
+
+    private void updateWhatIsOwed() {
+        implausibleLosses = implausibleLosses();
+        waits.owe(period.owedNanos(), implausibleLosses);
     }
 
     /** Follows an event. {@code operation} is the one that a client begins or ends with it, if any. */
-    void observe(long timeNanos, int node, ProtocolEvent event, @Nullable TrackedOperation operation) {
+    public void observe(long timeNanos, int node, ProtocolEvent event, @Nullable AwaitedOperation operation) {
         assessIfDue(timeNanos);
         if (operation != null) {
-            followOperation(timeNanos, node, event, operation);
+            followOperation(timeNanos, event, operation);
         } else if (period.isEndedBy(event)) {
             endPeriod(timeNanos);
             period.begin(timeNanos, node, event);
             rejectedKinds.endPeriod(event);
-            followLifecycle(node, event);
+            waits.owe(NEVER, implausibleLosses);
+            if (cluster.isClient(node) && event instanceof NodeLifecycle) {
+                exempt.set(node, !(event instanceof NodeLifecycle.Started));
+            }
         }
         period.follow(timeNanos, node, event);
     }
 
-    private void followOperation(long timeNanos, int client, ProtocolEvent event, TrackedOperation operation) {
-        int kind = slotOf(operation.request);
-        if (kind != ALL && Boolean.FALSE.equals(limits.supports(KINDS[kind]))) {
+    private void followOperation(long timeNanos, ProtocolEvent event, AwaitedOperation operation) {
+        OperationKind kind = operation.kind();
+        if (kind != null && (operation.isAwaited() || event instanceof ClientEvent.Invoked)) {
+            rejectedKinds.follow(timeNanos, operation, kind, event);
+        }
+        if (!operation.isAwaited() || !waits.hasRowsFor(kind)) {
             return;
         }
-        if (kind != ALL) {
-            rejectedKinds.follow(timeNanos, client, KINDS[kind], event);
-        }
-        if (event instanceof ClientEvent.Invoked) {
-            invoke(timeNanos, client, kind);
-        } else {
-            complete(timeNanos, client, kind, operation.startNanos, event);
-        }
-    }
-
-    private void invoke(long timeNanos, int client, int kind) {
-        invoke(timeNanos, of(client, ALL));
-        if (kind != ALL) {
-            invoke(timeNanos, of(client, kind));
-        }
-        invoked++;
-    }
-
-    private void invoke(long timeNanos, UnservedOperations operations) {
-        if (operations.invoked == 0) {
-            operations.groupInvoked = invoked;
-            operations.groupServed = servedPromptly;
-            operations.faultyNanos = period.faultyNanos(timeNanos);
-        }
-        operations.invoke(timeNanos, timeNanos >= period.owedNanos() ? implausibleLosses : 0);
-    }
-
-    private void complete(long timeNanos, int client, int kind, long invokedNanos, ProtocolEvent completion) {
-        boolean isSuccess = completion instanceof ClientEvent.Succeeded;
+        boolean isSuccess = event instanceof ClientEvent.Succeeded;
         if (!isSuccess) {
             limits.sampleLoad();
         }
-        complete(timeNanos, invokedNanos, isSuccess, of(client, ALL));
-        if (kind != ALL) {
-            complete(timeNanos, invokedNanos, isSuccess, of(client, kind));
-            if (isSuccess || completion instanceof ClientEvent.Failed) {
-                (isSuccess ? succeeded : rejected).add(KINDS[kind]);
+        examine(waits.of(operation.client, null), timeNanos, isSuccess);
+        if (kind != null) {
+            examine(waits.of(operation.client, kind), timeNanos, isSuccess);
+            if (isSuccess || event instanceof ClientEvent.Failed) {
+                (isSuccess ? succeeded : rejected).add(kind);
             }
         }
-        servedPromptly += isSuccess && timeNanos - invokedNanos <= PROMPT_NANOS ? 1 : 0;
-        if (isSuccess) {
-            lastSuccessNanos = timeNanos;
-            lastWriteNanos = kind == OperationKind.GET.ordinal() ? lastWriteNanos : timeNanos;
-        }
     }
 
-    private void complete(long timeNanos, long invokedNanos, boolean isSuccess, UnservedOperations operations) {
-        examine(operations, timeNanos);
-        if (isSuccess) {
-            examineAcrossFaults(operations, timeNanos);
-            operations.clear();
-            operations.hasEverSucceeded = true;
-        } else {
-            operations.fail(timeNanos, invokedNanos, implausibleLosses);
-        }
-    }
-
-    /**
-     * Resets a client on a lifecycle event. A crash ends its operations without a completion event, and a Byzantine
-     * client has no progress guarantee.
-     */
-    private void followLifecycle(int node, ProtocolEvent event) {
-        if (!cluster.isClient(node) || !(event instanceof NodeLifecycle)) {
-            return;
-        }
-        exempt.set(node, !(event instanceof NodeLifecycle.Started));
-        for (int kind = 0; kind < SLOTS; kind++) {
-            of(node, kind).clear();
+    private void examine(Wait wait, long nowNanos, boolean isEnding) {
+        examine(wait, nowNanos);
+        if (isEnding) {
+            examineAcrossFaults(wait, nowNanos);
         }
     }
 
     private void assessIfDue(long nowNanos) {
         if (period.isDueForAssessment(nowNanos)) {
-            period.assess(inUse.stream()
+            period.assess(waits.ofClients.stream()
                     .mapToLong(operations -> operations.sinceNanos)
                     .min()
                     .orElse(NEVER));
-            implausibleLosses = implausibleLosses();
+            updateWhatIsOwed();
         }
     }
 
@@ -205,7 +140,7 @@ public final class ClientStarvation {
         if (period.owedNanos() == NEVER) {
             return;
         }
-        for (UnservedOperations operations : inUse) {
+        for (Wait operations : waits.ofClients) {
             examine(operations, nowNanos);
             operations.excuse();
         }
@@ -223,7 +158,7 @@ public final class ClientStarvation {
                 : (int) Math.max(1, Math.ceil(StrictMath.log(NEGLIGIBLE) / StrictMath.log(loss)));
     }
 
-    private void examine(UnservedOperations operations, long nowNanos) {
+    private void examine(Wait operations, long nowNanos) {
         if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || nowNanos - period.owedNanos() <= MIN_LIMIT_NANOS) {
             return;
         }
@@ -231,12 +166,12 @@ public final class ClientStarvation {
         long untilNanos = nowNanos;
         if (isBlocked(operations) && period.survivesLostRequests()) {
             fromNanos = Math.max(operations.sinceNanos, period.owedNanos());
-        } else if (operations.owedFailures >= Math.max(implausibleLosses, minFailures(operations))) {
+        } else if (operations.owedFailures >= Math.max(implausibleLosses, operations.minFailures())) {
             fromNanos = operations.firstOwedNanos;
             untilNanos = operations.backlogSinceNanos == NEVER ? operations.lastFailureNanos : nowNanos;
         }
         long nanos = untilNanos - fromNanos;
-        boolean wereOthersServed = wereOthersServed(operations);
+        boolean wereOthersServed = waits.wereOthersServed(operations);
         // writes can overload a disk while reads are served
         boolean rulesOutOverload =
                 wereOthersServed && (operations.kind == null || operations.kind == OperationKind.GET);
@@ -258,9 +193,10 @@ public final class ClientStarvation {
     }
 
     /** Returns whether operations may have lost the competition for admission. Reads need not take part in it. */
-    private boolean mayBeShed(UnservedOperations operations, long untilNanos) {
-        long servedNanos =
-                operations.kind == null || operations.kind == OperationKind.GET ? lastSuccessNanos : lastWriteNanos;
+    private boolean mayBeShed(Wait operations, long untilNanos) {
+        long servedNanos = operations.kind == null || operations.kind == OperationKind.GET
+                ? waits.all.lastSuccessNanos
+                : waits.writes.lastSuccessNanos;
         return limits.shedsLoad() && untilNanos - servedNanos < limits.limit().toNanos();
     }
 
@@ -268,15 +204,15 @@ public final class ClientStarvation {
      * Marks the check undecided if a wait far exceeds the total duration of the faults in it. With frequent faults no
      * single period is long enough for a verdict, but such a wait must not pass.
      */
-    private void examineAcrossFaults(UnservedOperations operations, long nowNanos) {
+    private void examineAcrossFaults(Wait operations, long nowNanos) {
         if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || undecided != null) {
             return;
         }
-        long faultyNanos = period.faultyNanos(nowNanos) - operations.faultyNanos;
+        long faultyNanos = period.faultyNanos(nowNanos) - period.faultyNanos(operations.sinceNanos);
         long unexplainedNanos = nowNanos - operations.sinceNanos - 2 * faultyNanos;
         if (faultyNanos > 0
-                && operations.invoked >= Math.max(implausibleLosses, MIN_FAILURES_OF_KIND)
-                && wereOthersServed(operations)
+                && operations.invoked >= Math.max(implausibleLosses, Wait.MIN_FAILURES_OF_KIND)
+                && waits.wereOthersServed(operations)
                 && unexplainedNanos > limits.limit().toNanos()) {
             String reason = describe(operations, nowNanos) + ", with faults in effect for only "
                     + DurationText.formatNanos(faultyNanos) + " of that time";
@@ -285,20 +221,11 @@ public final class ClientStarvation {
     }
 
     /** Returns whether the pending operations block the client from invoking others. */
-    private boolean isBlocked(UnservedOperations operations) {
+    private boolean isBlocked(Wait operations) {
         return limits.isClosedLoop()
                 && operations.kind == null
                 && operations.pending > 0
                 && operations.pending == operations.invoked;
-    }
-
-    private static int minFailures(UnservedOperations operations) {
-        return operations.kind == null ? MIN_FAILURES : MIN_FAILURES_OF_KIND;
-    }
-
-    private boolean wereOthersServed(UnservedOperations operations) {
-        long others = invoked - operations.groupInvoked - operations.invoked;
-        return others > 0 && servedPromptly - operations.groupServed >= MOSTLY * others;
     }
 
     /** Ranks starvations: one that overload cannot explain takes precedence, then the longer one. */
@@ -331,7 +258,7 @@ public final class ClientStarvation {
      *
      * @throws InvariantViolation if a client was starved
      */
-    void finish(long endNanos) {
+    public void finish(long endNanos) {
         Optional<UnservedInterval> interval = conclude(endNanos);
         Starvation starvation = worst;
         if (starvation == null) {
@@ -354,7 +281,7 @@ public final class ClientStarvation {
     }
 
     private void requireNoRejectedKind() {
-        rejectedKinds.requireNone(Math.max(MIN_FAILURES_OF_KIND, implausibleLosses), REMEDY);
+        rejectedKinds.requireNone(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), REMEDY);
     }
 
     /**
@@ -366,7 +293,7 @@ public final class ClientStarvation {
     public boolean hasOpenWait(long beforeNanos, long endNanos, boolean willHeal) {
         return rejectedKinds.isRejecting()
                 || (worst == null
-                        && inUse.stream()
+                        && waits.ofClients.stream()
                                 .filter(wait -> wait.sinceNanos < beforeNanos
                                         && !exempt.get(wait.client)
                                         && !isUnsupported(wait.kind))
@@ -381,7 +308,7 @@ public final class ClientStarvation {
      * not a fault explains the wait.
      */
     private Optional<Undecided> suspicion(long endNanos) {
-        return inUse.stream()
+        return waits.ofClients.stream()
                 .filter(operations -> isSuspicious(operations, endNanos))
                 .min(Comparator.comparingLong(operations -> operations.sinceNanos))
                 .map(operations -> undecidedSince(
@@ -392,23 +319,23 @@ public final class ClientStarvation {
     private Optional<Undecided> clientWithoutWrites() {
         int[] failures = new int[cluster.size()];
         BitSet excused = (BitSet) exempt.clone();
-        for (UnservedOperations writes : inUse) {
+        for (Wait writes : waits.ofClients) {
             if (writes.kind != null && writes.kind != OperationKind.GET && !isUnsupported(writes.kind)) {
                 failures[writes.client] += writes.invoked - writes.pending;
-                excused.set(writes.client, excused.get(writes.client) || writes.hasEverSucceeded);
+                excused.set(writes.client, excused.get(writes.client) || writes.succeeded() > 0);
             }
         }
         return IntStream.range(0, failures.length)
-                .filter(client -> failures[client] >= MIN_FAILURES && !excused.get(client))
+                .filter(client -> failures[client] >= Wait.MIN_FAILURES && !excused.get(client))
                 .mapToObj(client -> undecidedSince(0, 0, "no write of client " + client + " succeeded"))
                 .findFirst();
     }
 
-    private boolean isSuspicious(UnservedOperations operations, long endNanos) {
-        boolean isConclusive = operations.invoked >= minFailures(operations)
+    private boolean isSuspicious(Wait operations, long endNanos) {
+        boolean isConclusive = operations.invoked >= operations.minFailures()
                 || isBlocked(operations)
-                || (operations.kind == null && operations.invoked > 0 && !operations.hasEverSucceeded);
-        long nanos = operations.wantedUntil(endNanos) - operations.sinceNanos;
+                || (operations.kind == null && operations.invoked > 0 && operations.succeeded() == 0);
+        long nanos = (operations.pending > 0 ? endNanos : operations.lastFailureNanos) - operations.sinceNanos;
         return isConclusive
                 && !exempt.get(operations.client)
                 && !isUnsupported(operations.kind)
@@ -416,12 +343,12 @@ public final class ClientStarvation {
     }
 
     /** Returns whether any wait has exceeded its limit. */
-    boolean hasStarved() {
+    public boolean hasStarved() {
         return worst != null;
     }
 
     /** Returns the undecided verdicts. Valid after {@link #finish}. */
-    List<Undecided> undecided() {
+    public List<Undecided> undecided() {
         return undecided == null ? List.of() : List.of(undecided);
     }
 
@@ -430,32 +357,10 @@ public final class ClientStarvation {
                 Watchdog.NAME, "the period since " + DurationText.formatNanos(sinceNanos), operations, reason);
     }
 
-    private static String describe(UnservedOperations operations, long untilNanos) {
+    private static String describe(Wait operations, long untilNanos) {
         return operations.symptom() + " from " + DurationText.formatNanos(operations.sinceNanos) + " to "
                 + DurationText.formatNanos(untilNanos) + " (" + (operations.invoked - operations.pending)
                 + " failed or timed out, "
                 + operations.pending + " pending)";
-    }
-
-    private UnservedOperations of(int client, int kind) {
-        int slot = (client - cluster.replicas()) * SLOTS + kind;
-        if (unserved[slot] == null) {
-            unserved[slot] = new UnservedOperations(client, kind == ALL ? null : KINDS[kind]);
-            inUse.add(unserved[slot]);
-        }
-        return Objects.requireNonNull(unserved[slot]);
-    }
-
-    private static int slotOf(Operation operation) {
-        if (operation instanceof KeyValueOperation.Get) {
-            return OperationKind.GET.ordinal();
-        } else if (operation instanceof KeyValueOperation.Put) {
-            return OperationKind.PUT.ordinal();
-        } else if (operation instanceof KeyValueOperation.Append) {
-            return OperationKind.APPEND.ordinal();
-        } else if (operation instanceof KeyValueOperation.CompareAndSet) {
-            return OperationKind.COMPARE_AND_SET.ordinal();
-        }
-        return operation instanceof KeyValueOperation.Delete ? OperationKind.DELETE.ordinal() : ALL;
     }
 }

@@ -1,4 +1,4 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
 import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
@@ -11,6 +11,9 @@ import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.PermanentFault;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,11 @@ final class StablePeriod {
 
     /** The total time in earlier periods during which a fault was active. */
     private long faultyNanos;
+
+    /** That time at the start of each period, and whether the period added to it. */
+    private final NavigableMap<Long, FaultyTime> history = new TreeMap<>();
+
+    private record FaultyTime(long nanos, boolean isGrowing) {}
 
     private boolean hasChanged;
     private boolean wasAdministered;
@@ -93,6 +101,7 @@ final class StablePeriod {
     void begin(long timeNanos, int node, ProtocolEvent event) {
         faultyNanos = faultyNanos(timeNanos);
         faults.follow(timeNanos, node, event);
+        history.put(timeNanos, new FaultyTime(faultyNanos, !faults.isEmpty()));
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
                 || (wasAdministered && !limits.survivesAdministration())
@@ -168,9 +177,10 @@ final class StablePeriod {
         return guarantees.completesEveryOperation() || !guarantees.tolerated().isEmpty();
     }
 
-    /** Returns the total time so far during which a fault was active. */
-    long faultyNanos(long nowNanos) {
-        return faultyNanos + (faults.isEmpty() ? 0 : nowNanos - beganNanos);
+    /** Returns for how long a fault had been active by a given time. */
+    long faultyNanos(long timeNanos) {
+        Map.Entry<Long, FaultyTime> last = history.floorEntry(timeNanos);
+        return last == null ? 0 : last.getValue().nanos + (last.getValue().isGrowing ? timeNanos - last.getKey() : 0);
     }
 
     /** Returns the replicas outside the healthy quorum. */

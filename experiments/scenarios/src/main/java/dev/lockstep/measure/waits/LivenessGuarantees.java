@@ -1,6 +1,6 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import dev.lockstep.node.Internal;
+import dev.lockstep.measure.Quorum;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.PermanentFault;
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param quorum if its size is unknown, every replica must be in the core
  * @param completesEveryOperation whether clients retry even operations that were lost before the core healed
  */
-@Internal
 public record LivenessGuarantees(
         Quorum quorum,
         int survivedByzantine,

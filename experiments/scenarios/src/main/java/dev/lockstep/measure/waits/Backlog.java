@@ -1,10 +1,8 @@
-package dev.lockstep.measure;
+package dev.lockstep.measure.waits;
 
-import dev.lockstep.node.Internal;
 import java.util.ArrayDeque;
 
 /** Decides whether an overdue operation is only waiting for its turn: one that is ahead of it has succeeded within the bound. */
-@Internal
 public final class Backlog {
 
     /** The operations that may be ahead of a pending one. */
@@ -25,12 +23,12 @@ public final class Backlog {
     /** A sliding-window minimum of the invocation times: both components ascend. */
     private final ArrayDeque<Success> recent = new ArrayDeque<>();
 
-    Backlog(Order order, long boundNanos) {
+    public Backlog(Order order, long boundNanos) {
         this.order = order;
         this.boundNanos = boundNanos;
     }
 
-    void succeeded(long invokedNanos, long nowNanos) {
+    public void succeeded(long invokedNanos, long nowNanos) {
         if (order == Order.NONE) {
             return;
         }
@@ -41,7 +39,7 @@ public final class Backlog {
         recent.add(new Success(invokedNanos, nowNanos));
     }
 
-    boolean isDrainingAheadOf(long invokedNanos, long nowNanos) {
+    public boolean isDrainingAheadOf(long invokedNanos, long nowNanos) {
         expire(nowNanos);
         return !recent.isEmpty() && (order == Order.ANY || recent.getFirst().invokedNanos <= invokedNanos);
     }

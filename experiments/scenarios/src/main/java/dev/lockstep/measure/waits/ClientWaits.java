@@ -1,0 +1,263 @@
+package dev.lockstep.measure.waits;
+
+import static dev.lockstep.measure.waits.AwaitedOperation.NO_CLIENT;
+
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.OperationTable;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the correct clients of one group are waiting for: their pending operations in invocation order, and a {@link Wait} for the
+ * group and for each client and kind of operation. Each check has its own table, because checks may run on different threads.
+ */
+public final class ClientWaits {
+
+    /** A success within this time shows that the group is not draining a backlog. */
+    static final long PROMPT_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 4;
+
+    /** A group that promptly serves this fraction of the other operations is not overloaded. */
+    private static final double MOSTLY = 0.9;
+
+    private static final int ROWS_PER_CLIENT = OperationKind.values().length + 1;
+
+    public final Wait all = new Wait(NO_CLIENT, null);
+    public final Wait reads = new Wait(NO_CLIENT, OperationKind.GET);
+    public final Wait writes = new Wait(NO_CLIENT, OperationKind.PUT);
+
+    /** The rows of the clients, in the order of their first use. */
+    final List<Wait> ofClients = new ArrayList<>();
+
+    private final int firstClient;
+    private final @Nullable Wait[] rows;
+    private final boolean separatesWrites;
+    private final Set<OperationKind> ignored;
+    private final BitSet byzantine = new BitSet();
+    private final OperationTable<AwaitedOperation> byId = new OperationTable<>();
+
+    private @Nullable AwaitedOperation oldest;
+    private @Nullable AwaitedOperation newest;
+    private @Nullable AwaitedOperation due;
+    private long pending;
+    private long invoked;
+    private long servedPromptly;
+    private boolean hasRejectedReads;
+    private long owedNanos;
+    private int implausibleLosses;
+
+    /** Creates a table without rows for single clients. */
+    public ClientWaits() {
+        this(0, 0, false, Set.of());
+    }
+
+    /**
+     * Creates a table with rows for each client.
+     *
+     * @param separatesWrites whether each kind of write has its own row. Otherwise all reads count as gets, and all writes as puts
+     * @param ignored the kinds that those rows omit
+     */
+    ClientWaits(int firstClient, int clients, boolean separatesWrites, Set<OperationKind> ignored) {
+        this.firstClient = firstClient;
+        this.rows = new Wait[clients * ROWS_PER_CLIENT];
+        this.separatesWrites = separatesWrites;
+        this.ignored = ignored;
+    }
+
+    /** Returns the operation that an event begins or ends, if any. Call this once for each event, or never. */
+    public @Nullable AwaitedOperation operationOf(long timeNanos, ProtocolEvent event) {
+        if (event instanceof ClientEvent.Invoked invocation) {
+            AwaitedOperation operation = new AwaitedOperation(timeNanos, invocation);
+            byId.put(operation);
+            return operation;
+        }
+        return event instanceof ClientEvent completion ? byId.remove(completion.operationId()) : null;
+    }
+
+    /** Applies an event. {@code operation} is the one that a client begins or ends with it, if any. */
+    public void follow(long timeNanos, int node, ProtocolEvent event, @Nullable AwaitedOperation operation) {
+        if (operation == null) {
+            if (event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Compromised) {
+                forget(node, event instanceof NodeLifecycle.Compromised);
+            }
+        } else if (operation.isAwaited()) {
+            complete(timeNanos, operation, event);
+        } else if (event instanceof ClientEvent.Invoked && !byzantine.get(node)) {
+            invoke(timeNanos, node, operation);
+        }
+    }
+
+    private void invoke(long timeNanos, int client, AwaitedOperation operation) {
+        link(client, operation);
+        all.invoke(timeNanos, 0);
+        (operation.isReadOnly ? reads : writes).invoke(timeNanos, 0);
+        OperationKind kind = kindOf(operation);
+        if (hasRowsFor(kind)) {
+            invoke(timeNanos, of(client, null));
+            if (kind != null) {
+                invoke(timeNanos, of(client, kind));
+            }
+        }
+        invoked++;
+    }
+
+    private void invoke(long timeNanos, Wait wait) {
+        if (wait.invoked == 0) {
+            wait.groupInvoked = invoked;
+            wait.groupServed = servedPromptly;
+        }
+        wait.invoke(timeNanos, timeNanos >= owedNanos ? implausibleLosses : 0);
+    }
+
+    private void complete(long timeNanos, AwaitedOperation operation, ProtocolEvent completion) {
+        boolean isSuccess = completion instanceof ClientEvent.Succeeded;
+        complete(timeNanos, operation, isSuccess, all);
+        complete(timeNanos, operation, isSuccess, operation.isReadOnly ? reads : writes);
+        OperationKind kind = kindOf(operation);
+        boolean hasRows = hasRowsFor(kind);
+        if (hasRows) {
+            complete(timeNanos, operation, isSuccess, of(operation.client, null));
+            if (kind != null) {
+                complete(timeNanos, operation, isSuccess, of(operation.client, kind));
+            }
+        }
+        unlink(operation);
+        if (isSuccess && pending > 0) {
+            all.sinceNanos = timeNanos;
+        }
+        // rejecting an ignored kind is the correct response
+        servedPromptly += (isSuccess || !hasRows) && timeNanos - operation.startNanos <= PROMPT_NANOS ? 1 : 0;
+        hasRejectedReads |= operation.isReadOnly && completion instanceof ClientEvent.Failed;
+    }
+
+    private void complete(long timeNanos, AwaitedOperation operation, boolean isSuccess, Wait wait) {
+        if (isSuccess) {
+            wait.succeed(timeNanos);
+        } else {
+            wait.fail(timeNanos, operation, implausibleLosses);
+        }
+    }
+
+    /** A crash ends the operations of a client without a completion, and nothing is owed to a Byzantine client. */
+    private void forget(int node, boolean isByzantine) {
+        if (node < firstClient) {
+            return;
+        }
+        byzantine.set(node, isByzantine || byzantine.get(node));
+        operations().filter(operation -> operation.client == node).toList().forEach(this::unlink);
+        ofClients.stream().filter(wait -> wait.client == node).forEach(Wait::clear);
+    }
+
+    private void link(int client, AwaitedOperation operation) {
+        operation.client = client;
+        operation.older = newest;
+        if (newest == null) {
+            oldest = operation;
+        } else {
+            newest.newer = operation;
+        }
+        newest = operation;
+        due = due == null ? operation : due;
+        pending++;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a position in the list
+    private void unlink(AwaitedOperation operation) {
+        due = due == operation ? operation.newer : due;
+        if (operation.older == null) {
+            oldest = operation.newer;
+        } else {
+            operation.older.newer = operation.newer;
+        }
+        if (operation.newer == null) {
+            newest = operation.older;
+        } else {
+            operation.newer.older = operation.older;
+        }
+        operation.client = NO_CLIENT;
+        operation.older = null;
+        operation.newer = null;
+        pending--;
+    }
+
+    @Nullable
+    OperationKind kindOf(AwaitedOperation operation) {
+        return separatesWrites ? operation.kind() : operation.isReadOnly ? OperationKind.GET : OperationKind.PUT;
+    }
+
+    boolean hasRowsFor(@Nullable OperationKind kind) {
+        return rows.length > 0 && (kind == null || !ignored.contains(kind));
+    }
+
+    /** Returns the row of a client for one kind, or for all kinds. */
+    Wait of(int client, @Nullable OperationKind kind) {
+        int row = (client - firstClient) * ROWS_PER_CLIENT + (kind == null ? 0 : kind.ordinal() + 1);
+        if (rows[row] == null) {
+            rows[row] = new Wait(client, kind);
+            ofClients.add(rows[row]);
+        }
+        return Objects.requireNonNull(rows[row]);
+    }
+
+    /** Sets the time from which progress is owed, and the number of lost operations that bad luck then cannot explain. */
+    void owe(long fromNanos, int losses) {
+        owedNanos = fromNanos;
+        implausibleLosses = losses;
+    }
+
+    /** Returns whether the group has promptly served most other operations during a client's wait. */
+    boolean wereOthersServed(Wait wait) {
+        long others = invoked - wait.groupInvoked - wait.invoked;
+        return others > 0 && servedPromptly - wait.groupServed >= MOSTLY * others;
+    }
+
+    /** Returns the pending operations, oldest first. */
+    public Stream<AwaitedOperation> operations() {
+        return Stream.iterate(oldest, Objects::nonNull, operation -> operation.newer);
+    }
+
+    /** Returns the oldest pending operation that has not been skipped. Its deadline is the next one. */
+    public @Nullable AwaitedOperation due() {
+        return due;
+    }
+
+    /** Skips the operation that is due, and returns the next one. */
+    public @Nullable AwaitedOperation skip() {
+        due = Objects.requireNonNull(due).newer;
+        return due;
+    }
+
+    /** Makes the skipped operations due again. */
+    void rewind() {
+        due = oldest;
+    }
+
+    public long pending() {
+        return pending;
+    }
+
+    public long invoked() {
+        return invoked;
+    }
+
+    /** Returns the last time at which a client was waiting for a response, ignoring those that succeeded. */
+    public long wantedUntil(long nowNanos) {
+        return pending > 0 ? nowNanos : Math.max(0, all.lastFailureNanos);
+    }
+
+    /** Returns false if reads were only ever rejected, as by a protocol that serves none. */
+    public boolean servesReads() {
+        return reads.succeeded() > 0 || !hasRejectedReads;
+    }
+
+    public boolean isByzantine(int node) {
+        return byzantine.get(node);
+    }
+}

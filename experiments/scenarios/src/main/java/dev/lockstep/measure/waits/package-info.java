@@ -1,0 +1,12 @@
+/**
+ * Decides whether a wait is a bug.
+ *
+ * <p>{@link ClientWaits} is the table of what clients are waiting for. The checks are rules over it: {@link ClientStarvation} and
+ * {@link CoreLiveness} here, and the released {@code Watchdog} and {@code Recovery} in the parent package.
+ */
+@Internal
+@NullMarked
+package dev.lockstep.measure.waits;
+
+import dev.lockstep.node.Internal;
+import org.jspecify.annotations.NullMarked;
