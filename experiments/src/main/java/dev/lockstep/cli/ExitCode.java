@@ -1,6 +1,10 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Violation;
+import java.util.List;
 
 /** The exit codes of the process. */
 @Internal
@@ -12,10 +16,41 @@ public final class ExitCode {
     public static final int FAILED = 1;
     /** The input is invalid, or too large for the heap. */
     public static final int BAD_INPUT = 2;
+
+    /** A check threw an exception, or an exploration never decided one. */
+    public static final int NO_VERDICT = BAD_INPUT;
     /** An internal error in Lockstep, or a protocol that fails during setup. */
     public static final int DEFECT = 3;
     /** The command was interrupted, as by Ctrl-C. By convention, this is 128 plus the signal number. */
     public static final int INTERRUPTED = 130;
 
     private ExitCode() {}
+
+    /** Returns the code of a command whose runs have these violations, and explains it if they say nothing about the system. */
+    public static int ofFailure(List<Violation> violations, CommandSession session) {
+        return ofFailure(
+                violations.size(),
+                violations.stream().filter(Violation::isErrorOfCheck).count(),
+                session);
+    }
+
+    /** Returns the same for a command that has failed, and whose runs have these outcomes. */
+    public static int ofFailure(CheckSummary checks, CommandSession session) {
+        long thrown = checks.checks().stream()
+                .filter(check -> check.name().equals(FailedCode.OBSERVER))
+                .mapToLong(check -> check.runs().failed())
+                .sum();
+        return ofFailure(checks.runs().failed(), thrown, session);
+    }
+
+    private static int ofFailure(long failed, long thrown, CommandSession session) {
+        return thrown > 0 && thrown == failed ? noVerdict("a check threw an exception", session) : FAILED;
+    }
+
+    /** Reports why a command has no verdict, and returns its code. */
+    public static int noVerdict(String cause, CommandSession session) {
+        session.out().flush();
+        session.warn(cause + ", so the system has no verdict");
+        return NO_VERDICT;
+    }
 }

@@ -72,11 +72,13 @@ public final class ShrinkSession {
             } else {
                 printFiles(shrunk, files);
             }
-            return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.FAILED;
+            return session.isInterrupted()
+                    ? ExitCode.INTERRUPTED
+                    : ExitCode.ofFailure(List.of(shrunk.capsule().violation()), session);
         } catch (NotReproducedException e) {
             session.messages().println("nothing to shrink: " + e.getMessage());
             capsule.jdkDifference().ifPresent(session.messages()::println);
-            return e.isAnotherFailure() ? ExitCode.FAILED : ExitCode.HELD;
+            return e.isAnotherFailure() ? ExitCode.ofFailure(e.violations(), session) : ExitCode.HELD;
         } catch (CancellationException e) {
             if (session.isInterrupted()) {
                 session.messages().println("shrinking did not finish: interrupted before the failure was reproduced");

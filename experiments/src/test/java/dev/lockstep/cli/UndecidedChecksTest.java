@@ -74,6 +74,59 @@ class UndecidedChecksTest {
     }
 
     @Test
+    void theSettingAlsoFailsARunThatChecksNothing() {
+        Output output = execute(
+                "run",
+                scenario,
+                "--set=checks={invariants: false, watchdog: null, undecided: FAIL}",
+                "--out=" + folder);
+        assertThat(output.exitCode).isEqualTo(1);
+        assertThat(output.out).contains("nothing was checked; checks.undecided=FAIL");
+    }
+
+    @Tag("ci")
+    @Test
+    void anExplorationThatNeverDecidesACheckHasNoVerdictInItsShardsOrTheirMerge() {
+        String[] explore = {"explore", scenario, "--seeds=1..2", "--strategy=random", "--cover=none"};
+        for (Output output : List.of(
+                execute(with(explore, "--shard=1/2", "--out=" + folder.resolve("a"))),
+                execute(with(explore, "--shard=2/2", "--out=" + folder.resolve("b"), "--json")),
+                execute("merge", folder + "/a", folder + "/b", "--out=" + folder.resolve("all")))) {
+            assertThat(output.err).contains("no run decided never-marked");
+            assertThat(output.exitCode).isEqualTo(2);
+        }
+    }
+
+    @Tag("ci")
+    @Test
+    void aCheckThatThrowsGivesNoVerdictUnlessAnotherRunFails() {
+        String bug = "--set=options.bug=CHECK_AT_END";
+        String capsule = folder + "/capsule-open-seed-1.json";
+        String out = "--out=" + folder;
+        for (Output output : List.of(
+                execute("run", scenario, bug, out),
+                execute("replay", capsule),
+                execute("replay", capsule, "--json"),
+                execute("replay", "--all", folder.toString()),
+                execute("shrink", capsule, out + "/shrunk"),
+                execute("run", scenario, bug, "--trials=2", out + "/trials"),
+                execute("sweep", scenario, bug + ",NONE", "--seeds=1..2", out + "/sweep"),
+                execute(
+                        "explore",
+                        scenario,
+                        bug,
+                        "--seeds=1..1",
+                        "--strategy=random",
+                        "--cover=none",
+                        out + "/found"))) {
+            assertThat(output.err).as(output.out).contains("a check threw an exception, so the system has no verdict");
+            assertThat(output.exitCode).isEqualTo(2);
+        }
+        assertThat(execute("sweep", scenario, bug + ",REPLICA", "--seeds=1..2", out + "/both").exitCode)
+                .isEqualTo(1);
+    }
+
+    @Test
     void trialsNameThemByTheirSeed() {
         Output text = execute("run", scenario, "--trials", "3");
         JsonNode json = LockstepMapper.json().readTree(execute("run", scenario, "--trials", "3", "--json").out);
@@ -179,7 +232,8 @@ class UndecidedChecksTest {
     }
 
     private Output execute(String... args) {
-        String[] words = args[0].equals("replay") || args[0].equals("compare")
+        String[] words = List.of("replay", "compare", "explore", "merge", "shrink")
+                        .contains(args[0])
                 ? args
                 : with(args, "--history", folder.resolve("history.duckdb").toString());
         ByteArrayOutputStream out = new ByteArrayOutputStream();

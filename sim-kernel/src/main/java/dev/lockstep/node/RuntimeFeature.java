@@ -90,6 +90,9 @@ public enum RuntimeFeature {
     TRACE_REPEATS(6),
     /** Generated link faults may limit bandwidth, or apply to one transport. */
     GENERATED_LINK_LIMITS(6),
+
+    /** The final reads continue after a key that cannot be read, and for long enough to confirm that. */
+    INDEPENDENT_FINAL_READS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

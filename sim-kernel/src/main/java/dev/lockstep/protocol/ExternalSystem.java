@@ -23,6 +23,9 @@ public interface ExternalSystem<O extends Record> {
     /** How long after the last fault every server must be serving again, as a multiple of the longest timeout. */
     int TIMEOUTS_TO_RECOVER = 15;
 
+    /** How many final reads of a client must fail, without a new key in between, to show that a key is unreadable. */
+    int FAILURES_TO_CONFIRM = 20;
+
     /** The name of the check that no node logs a forbidden line. */
     String FORBIDDEN_LOG_LINES = "forbidden-log-lines";
 
@@ -32,10 +35,10 @@ public interface ExternalSystem<O extends Record> {
     /** Its rule for a value that the writes do not explain. */
     String WRITE_LOST = "write-lost";
 
-    /** Its rule for a server that serves no read in a run without faults. */
+    /** Its rule for a server that cannot be read, or only in part, in a run without faults. */
     String UNAVAILABLE = "server-unavailable";
 
-    /** Its rule for a server that serves no read long after the faults. */
+    /** Its rule for such a server long after the faults. */
     String NOT_RECOVERED = "server-not-recovered";
 
     /** The prefix of the metrics that count the matches of each log pattern for an event. Its name follows. */
@@ -145,5 +148,13 @@ public interface ExternalSystem<O extends Record> {
         /** Returns null if the key is absent. */
         @Nullable
         Value value();
+    }
+
+    /** A client has failed to read a key from one server in the final phase. */
+    interface KeyNotRead extends ProtocolEvent {
+        int server();
+
+        /** Returns how long the client's next read may take to complete, or 0 if the run need not wait for it. */
+        long retryNanos();
     }
 }

@@ -1,14 +1,11 @@
 package dev.lockstep.property;
 
-import dev.lockstep.measure.LinearizableClients;
-import dev.lockstep.measure.Recovery;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
-import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.scenario.results.RequiredChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,19 +18,14 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
 
     /** Throws an {@link AssertionError} if no check ever passed, or if one that is enabled never did. */
     void requireDecided() {
-        undecided(title(), summary, this::isEnabled).ifPresent(failure -> {
-            throw failure;
+        new RequiredChecks(scenario, summary).whyNoVerdict().ifPresent(problem -> {
+            throw failure(title() + problem, summary);
         });
-        if (passed().isEmpty()
-                && summary.checks().stream()
-                        .noneMatch(check ->
-                                isAboutKnownFailure(check) && check.runs().undecided() > 0)) {
-            throw failure(title() + "nothing was checked", summary);
-        }
     }
 
     /** Returns the checks that passed, and a note on each that some run did not decide. */
     List<String> lines() {
+        RequiredChecks required = new RequiredChecks(scenario, summary);
         List<String> lines = new ArrayList<>();
         lines.add(passed().stream()
                 .map(check -> String.format(
@@ -41,7 +33,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                 .collect(Collectors.joining(", ", title() + "no check failed; passed: ", "")));
         summary.checks().stream()
                 .filter(check -> !check.name().startsWith(KnownFailure.PREFIX))
-                .filter(check -> (isEnabled(check) || check.runs().undecided() > 0)
+                .filter(check -> (required.isEnabled(check) || check.runs().undecided() > 0)
                         && check.runs().passed() < check.runs().total())
                 .forEach(check -> lines.add(String.format(
                         Locale.ROOT,
@@ -54,10 +46,6 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
         return lines;
     }
 
-    private static boolean isAboutKnownFailure(Total check) {
-        return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
-    }
-
     private List<Total> passed() {
         return summary.checks().stream()
                 .filter(check -> check.runs().passed() > 0)
@@ -66,31 +54,12 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
 
     /** Returns the failure of a test in which one of the required checks passed in no run. */
     static Optional<AssertionError> undecided(String title, CheckSummary summary, Predicate<Total> isRequired) {
-        List<String> names = summary.checks().stream()
-                .filter(check -> check.runs().passed() == 0 && isRequired.test(check) && !isAboutKnownFailure(check))
-                .map(Total::name)
-                .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(failure(title + "no run decided " + String.join(", ", names), summary));
+        return RequiredChecks.neverDecided(summary, isRequired).map(problem -> failure(title + problem, summary));
     }
 
     private static AssertionError failure(String problem, CheckSummary summary) {
         return Abridge.withUsersFrames(
                 new AssertionError(problem + "\n" + String.join("\n", CheckText.lines(summary))));
-    }
-
-    /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. */
-    private boolean isEnabled(Total check) {
-        Checks asked = scenario.checks();
-        return switch (check.name()) {
-            case Recovery.NAME -> asked.recovery() != null;
-            case LinearizableClients.NAME ->
-                asked.linearizability() || check.runs().undecided() > 0;
-            default ->
-                check.runs().undecided() > 0
-                        || ApplicationChecks.names(scenario).contains(check.name());
-        };
     }
 
     private String title() {

@@ -1,6 +1,7 @@
 package dev.lockstep.groups;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
@@ -8,6 +9,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Roles;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -93,6 +95,26 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
                 ? check.apply(0)
                 : new GroupObservers.OfInvariant(
                         this, IntStream.range(0, groups).mapToObj(check).toList());
+    }
+
+    /** Wraps the instance of a check for one group. */
+    @FunctionalInterface
+    public interface CheckWrapper {
+        /**
+         * Returns the wrapped check.
+         *
+         * @param group its group, or -1 if it observes the whole run
+         * @param asReported translates its violations into those that the run reports
+         */
+        Invariant wrap(Invariant check, int group, UnaryOperator<InvariantViolation> asReported);
+    }
+
+    /** Wraps each instance of a check that runs {@link #perGroup}, or else the check itself. */
+    public static Invariant wrapEach(Invariant check, CheckWrapper wrapper) {
+        return check instanceof GroupObservers.OfInvariant grouped
+                ? grouped.ids.perGroup(group ->
+                        wrapper.wrap(grouped.parts.get(group), group, violation -> grouped.of(group, violation)))
+                : wrapper.wrap(check, -1, UnaryOperator.identity());
     }
 
     /** Returns a measure that passes each group's events to its part, and combines their values as the metrics declare. */

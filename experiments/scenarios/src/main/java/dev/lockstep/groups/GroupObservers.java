@@ -143,7 +143,7 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
         }
 
         /** Translates a group's violation to global ids, which are the ids that users see. */
-        private InvariantViolation of(int group, InvariantViolation violation) {
+        InvariantViolation of(int group, InvariantViolation violation) {
             int first = ids.inRun(group, 0);
             String detail = "in group " + group + ", whose node 0 is node " + first + " of the run" + clientsOf(group)
                     + ": " + violation.detail();

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ExternalSystem;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -22,6 +23,10 @@ public record KnownFailure(
     /** Precedes the name in the list of a run's checks, where the occurrences are counted. */
     @Internal
     public static final String PREFIX = "known failure ";
+
+    /** Joins such a name and a check that the failure has switched off, wholly or in part, in a further entry of that list. */
+    @Internal
+    public static final String SWITCHED_OFF = " switched off ";
 
     private static final int SUGGESTED_WORDS = 16;
 
@@ -51,13 +56,22 @@ public record KnownFailure(
         }
     }
 
-    /** Returns whether a violation is this failure. The log lines and stacks that follow its message may be unrelated, and do not count. */
+    /** Returns whether a violation is this failure. */
     @Internal
     public boolean matches(Violation violation) {
         return (check == null || check.equals(violation.invariant()))
                 && Pattern.compile(message, Pattern.DOTALL)
-                        .matcher(violation.summary() + " " + violation.facts().site())
+                        .matcher(textOf(violation))
                         .find();
+    }
+
+    /** Returns the text in which a message is sought. The log lines and stacks that a violation quotes may be unrelated, and do not count. */
+    @Internal
+    public static String textOf(Violation violation) {
+        String message = violation.invariant().equals(ExternalSystem.FINAL_READS)
+                ? violation.detail().lines().findFirst().orElse("")
+                : violation.summary();
+        return message + " " + violation.facts().site();
     }
 
     /** Returns a line with the YAML of an entry that matches a violation, whatever its ids and numbers. */

@@ -112,6 +112,12 @@ public record Violation(
                 && !List.of("event-limit", "controller-failed").contains(invariant);
     }
 
+    /** Returns whether a check or another observer threw an exception, which says nothing about the system. */
+    @Internal
+    public boolean isErrorOfCheck() {
+        return invariant.equals(FailedCode.OBSERVER);
+    }
+
     private boolean replacesCheckOf(Violation earlier) {
         return invariant.equals(LinearizableClients.NAME)
                 && earlier.invariant.equals(ExternalSystem.FINAL_READS)

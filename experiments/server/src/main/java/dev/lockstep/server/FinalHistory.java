@@ -12,6 +12,7 @@ import dev.lockstep.server.FinalReadEvent.FinalRead;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The operation history of a linearizable system, with the final reads as its last operations. */
@@ -45,12 +46,16 @@ final class FinalHistory {
      * Checks the history, unless it fails even without the final reads, which the check {@code linearizability} reports.
      *
      * @param readsBeganNanos a time before which no final read was invoked
-     * @return the keys for which the search reached its limit
+     * @return the keys that remain undecided
      * @throws InvariantViolation if no order of the operations explains the final reads
      */
-    List<Undecided> check(long readsBeganNanos, long endNanos) {
-        if (reads.isEmpty() || !isLinearizableSoFar(endNanos)) {
+    List<Undecided> check(long readsBeganNanos, long endNanos, Set<String> skippedKeys) {
+        reads.keySet().removeIf(read -> skippedKeys.contains(read.key()));
+        if (reads.isEmpty()) {
             return List.of();
+        } else if (!isLinearizableSoFar(endNanos)) {
+            return List.of(new Undecided(
+                    ExternalSystem.FINAL_READS, "all keys", 0, "the operations before them are not linearizable"));
         }
         Map<Long, FinalRead> byId = new TreeMap<>();
         reads.forEach((read, response) -> {

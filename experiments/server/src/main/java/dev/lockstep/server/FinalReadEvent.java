@@ -20,5 +20,6 @@ public sealed interface FinalReadEvent extends ProtocolEvent {
     record FinalRead(int server, String key, @Nullable Value value) implements FinalReadEvent, ExternalSystem.KeyRead {}
 
     /** A read from a server failed or timed out. */
-    record FinalReadFailed(int server, String reason) implements FinalReadEvent {}
+    record FinalReadFailed(int server, String key, String reason, long retryNanos)
+            implements FinalReadEvent, ExternalSystem.KeyNotRead {}
 }

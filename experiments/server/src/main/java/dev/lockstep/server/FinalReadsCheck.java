@@ -2,6 +2,7 @@ package dev.lockstep.server;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
@@ -22,14 +23,20 @@ import dev.lockstep.server.FinalReadEvent.FinalReadsBegan;
 import dev.lockstep.server.UnorderedWrites.MayLack;
 import dev.lockstep.server.UnorderedWrites.Write;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * Once the load has ended, every key that was written has a value that follows from the writes: as the last operation of
  * the {@link FinalHistory} if the system claims linearizability, and otherwise from the {@link UnorderedWrites}. Once all
  * faults have healed, the last reads from all servers also agree.
+ *
+ * <p>After a violation, another call of {@link #finish} continues with the remaining keys and servers.
  */
 final class FinalReadsCheck implements Invariant {
     private static final int SHOWN_CHARACTERS = 60;
@@ -45,6 +54,7 @@ final class FinalReadsCheck implements Invariant {
 
     private final Cluster cluster;
     private final Duration phase;
+    private final Duration recovery;
     private final int spareServers;
     private final FinalHistory history;
     private final List<Undecided> undecided = new ArrayList<>();
@@ -52,7 +62,16 @@ final class FinalReadsCheck implements Invariant {
     private final SortedMap<String, Key> keys = new TreeMap<>();
     private final Map<Integer, String> lastErrors = new TreeMap<>();
     private final BitSet responded = new BitSet();
-    private final BitSet exited = new BitSet();
+
+    /** The failed reads since the last new key. */
+    private final Map<Connection, Integer> failures = new HashMap<>();
+
+    /** When each server that has ended by itself must serve again. */
+    private final Map<Integer, Long> recoveredNanos = new TreeMap<>();
+
+    private final BitSet reportedServers = new BitSet();
+    private final Set<String> reportedKeys = new TreeSet<>();
+    private @Nullable Queue<Runnable> remainingRules;
     private final ObservedFaults observedFaults = new ObservedFaults();
     private final Map<Integer, LastLines> logs = new TreeMap<>();
     private @Nullable LogLine lastWarning;
@@ -69,13 +88,17 @@ final class FinalReadsCheck implements Invariant {
     private long readsBeganNanos;
     private long reads;
 
+    private record Connection(int client, int server) {}
+
     private static final class Key {
         final UnorderedWrites writes = new UnorderedWrites();
         final SortedMap<Integer, FinalRead> lastReads = new TreeMap<>();
+        final Map<Connection, String> lastErrors = new LinkedHashMap<>();
     }
 
-    /** Takes the number of servers that may be down without the others losing their quorum. */
-    FinalReadsCheck(Cluster cluster, Duration phase, int spareServers) {
+    /** Takes the time that a restarted server may need, and the number of servers that may be down without the others losing their quorum. */
+    FinalReadsCheck(Cluster cluster, Duration phase, Duration recovery, int spareServers) {
+        this.recovery = recovery;
         this.spareServers = spareServers;
         this.cluster = cluster;
         this.phase = phase;
@@ -93,9 +116,7 @@ final class FinalReadsCheck implements Invariant {
                 ClientEvent.class,
                 ExternalSystem.FinalPhaseDue.class,
                 FinalReadEvent.class,
-                NodeLifecycle.Failed.class,
-                NodeLifecycle.Exited.class,
-                NodeLifecycle.Crashed.class,
+                NodeLifecycle.class,
                 FaultEvent.class,
                 LogLine.class);
     }
@@ -120,20 +141,36 @@ final class FinalReadsCheck implements Invariant {
             reads++;
             history.add(timeNanos, node, read);
             responded.set(read.server());
-            key(read.key()).lastReads.put(read.server(), read);
+            if (key(read.key()).lastReads.put(read.server(), read) == null) {
+                failures.remove(new Connection(node, read.server()));
+            }
         } else if (event instanceof FinalReadFailed failed) {
             lastErrors.put(failed.server(), failed.reason());
-        } else if (NodeLifecycle.endsByItself(event) && (node < cluster.servers() || cluster.isClient(node))) {
-            exited.set(node);
-            lastExitNanos = timeNanos;
-        } else if (event instanceof NodeLifecycle.Crashed) {
-            hasServerStopped |= node < cluster.servers();
+            Connection connection = new Connection(node, failed.server());
+            failures.merge(connection, 1, Integer::sum);
+            key(failed.key()).lastErrors.put(connection, failed.reason());
+        } else if (event instanceof NodeLifecycle change) {
+            follow(timeNanos, node, change);
         } else if (event instanceof LogLine line && node < cluster.servers()) {
             logs.computeIfAbsent(node, unused -> new LastLines()).add(line);
             if (line.level().compareTo(LogLine.Level.WARN) >= 0) {
                 lastWarning = line;
                 warnedServer = node;
             }
+        }
+    }
+
+    private void follow(long timeNanos, int node, NodeLifecycle event) {
+        boolean isServer = node < cluster.servers();
+        if (NodeLifecycle.endsByItself(event) && (isServer || cluster.isClient(node))) {
+            lastExitNanos = timeNanos;
+            if (isServer) {
+                recoveredNanos.put(node, Long.MAX_VALUE);
+            }
+        } else if (event instanceof NodeLifecycle.Started) {
+            recoveredNanos.replace(node, Long.MAX_VALUE, timeNanos + recovery.toNanos());
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            hasServerStopped |= isServer;
         }
     }
 
@@ -187,37 +224,79 @@ final class FinalReadsCheck implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        isInterrupted = endNanos < phaseEndNanos;
-        keys.forEach(this::requireAgreement);
+        if (remainingRules == null) {
+            isInterrupted = endNanos < phaseEndNanos;
+            remainingRules = rules(endNanos);
+        }
+        Queue<Runnable> rules = remainingRules;
+        try {
+            while (!rules.isEmpty()) {
+                rules.remove().run();
+            }
+        } catch (InvariantViolation violation) {
+            reportedKeys.addAll(violation.facts().keys());
+            throw violation;
+        }
+    }
+
+    private Queue<Runnable> rules(long endNanos) {
+        Queue<Runnable> rules = new ArrayDeque<>();
+        keys.forEach((name, key) -> rules.add(() -> requireAgreement(name, key)));
         if (isLinearizable) {
-            undecided.addAll(history.check(readsBeganNanos, endNanos));
+            rules.add(() -> undecided.addAll(history.check(readsBeganNanos, endNanos, reportedKeys)));
         } else {
             pendingWrites
                     .values()
                     .forEach(write -> key(write.operation().key()).writes.add(write));
-            keys.forEach(this::requireSomeOrder);
+            keys.forEach((name, key) -> rules.add(() -> requireSomeOrder(name, key)));
         }
-        // a scenario that tolerates exits may leave those processes down
-        int silent = IntStream.range(0, cluster.servers())
-                .filter(server -> !responded.get(server) && !exited.get(server))
-                .findFirst()
-                .orElse(cluster.servers());
-        boolean isOwed =
-                (faults == Faults.NONE || faults == Faults.SETTLED) && !mayExitsSilenceOthers() && !isInterrupted;
-        if (isOwed && silent < cluster.servers() && lastErrors.containsKey(silent)) {
-            boolean hadFaults = faults == Faults.SETTLED;
-            throw violation(nameOf(silent) + " served no final read, although "
-                            + (hadFaults ? "all faults healed long ago: " : "there was no fault: ")
-                            + lastErrors.get(silent) + logOf(silent))
-                    .rule(hadFaults ? ExternalSystem.NOT_RECOVERED : ExternalSystem.UNAVAILABLE)
-                    .nodes(silent);
+        if ((faults == Faults.NONE || faults == Faults.SETTLED) && !mayExitsSilenceOthers() && !isInterrupted) {
+            IntStream.range(0, cluster.servers())
+                    .filter(server -> !isRecovering(server))
+                    .forEach(server -> rules.add(() -> requireReadable(server)));
+        }
+        return rules;
+    }
+
+    private void requireReadable(int server) {
+        if (!responded.get(server) && lastErrors.containsKey(server)) {
+            throw unreadable(server, "", lastErrors.get(server));
+        }
+        List<String> unread = unreadKeys(server);
+        for (String name : unread) {
+            key(name).lastErrors.forEach((connection, error) -> {
+                if (connection.server == server
+                        && failures.getOrDefault(connection, 0) >= ExternalSystem.FAILURES_TO_CONFIRM) {
+                    String which = " of " + unread.size() + " of " + keys.size() + " keys, such as " + name;
+                    throw unreadable(server, which, error).key(name);
+                }
+            });
         }
     }
 
-    /** Returns whether a client has exited, or so many servers or one so recently that the rest may be unable to serve. */
+    private List<String> unreadKeys(int server) {
+        return keys.keySet().stream()
+                .filter(name -> !key(name).lastReads.containsKey(server))
+                .toList();
+    }
+
+    private InvariantViolation unreadable(int server, String whichKeys, String error) {
+        reportedServers.set(server);
+        boolean hadFaults = faults == Faults.SETTLED;
+        return violation(nameOf(server) + " served no final read" + whichKeys + ", although "
+                        + (hadFaults ? "all faults healed long ago: " : "there was no fault: ") + error + logOf(server))
+                .rule(hadFaults ? ExternalSystem.NOT_RECOVERED : ExternalSystem.UNAVAILABLE)
+                .nodes(server);
+    }
+
+    /** Returns whether a server has ended by itself, and is still down or has restarted only recently. */
+    private boolean isRecovering(int server) {
+        return recoveredNanos.getOrDefault(server, Long.MIN_VALUE) > phaseStartNanos;
+    }
+
+    /** Returns whether so many servers have exited, or a process so recently, that the rest may be unable to serve. */
     private boolean mayExitsSilenceOthers() {
-        return exited.length() > cluster.servers()
-                || exited.cardinality() > spareServers
+        return recoveredNanos.keySet().stream().filter(this::isRecovering).count() > spareServers
                 || lastExitNanos > phaseStartNanos - phase.toNanos();
     }
 
@@ -234,7 +313,7 @@ final class FinalReadsCheck implements Invariant {
     private String unprovokedWarning() {
         return faults != Faults.NONE || lastWarning == null
                 ? ""
-                : "; the last warning was from " + nameOf(warnedServer) + ": " + lastWarning.text();
+                : "; the last warning was from " + nameOf(warnedServer) + ":\n    " + lastWarning.text();
     }
 
     private void requireAgreement(String name, Key key) {
@@ -259,6 +338,9 @@ final class FinalReadsCheck implements Invariant {
     }
 
     private void requireSomeOrder(String name, Key key) {
+        if (reportedKeys.contains(name)) {
+            return;
+        }
         for (FinalRead read : key.lastReads.values()) {
             CheckStatus status = key.writes.explains(read.value(), MayLack.OVERWRITTEN_WRITES);
             if (status == CheckStatus.PASSED) {
@@ -332,11 +414,8 @@ final class FinalReadsCheck implements Invariant {
         List<Undecided> all = new ArrayList<>(undecided);
         List<Integer> excused = excusedServers();
         for (int server = 0; faults != null && server < cluster.servers(); server++) {
-            int id = server;
-            long unread = keys.values().stream()
-                    .filter(key -> !key.lastReads.containsKey(id))
-                    .count();
-            if (unread > 0 && !excused.contains(server)) {
+            int unread = unreadKeys(server).size();
+            if (unread > 0 && !excused.contains(server) && !reportedServers.get(server)) {
                 all.add(new Undecided(
                         name(),
                         nameOf(server),

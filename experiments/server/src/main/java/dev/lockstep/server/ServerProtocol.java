@@ -26,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -155,8 +156,11 @@ public final class ServerProtocol
     public List<Invariant> invariants(ServerOptions options, Cluster cluster) {
         Kinds kinds = new Kinds(options);
         Invariant forbidden = new ForbiddenLogLines(node -> kinds.logOf(node).forbidden(), cluster);
-        Invariant finalReads =
-                new FinalReadsCheck(cluster, options.finalReads(), voters(options, cluster) - quorum(options, cluster));
+        Invariant finalReads = new FinalReadsCheck(
+                cluster,
+                options.finalReads(),
+                Collections.max(timeouts(options)).multipliedBy(TIMEOUTS_TO_RECOVER),
+                voters(options, cluster) - quorum(options, cluster));
         String leader = kinds.logOf(0).leader();
         return leader.isEmpty()
                 ? List.of(forbidden, finalReads)

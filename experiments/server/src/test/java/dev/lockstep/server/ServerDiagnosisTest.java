@@ -73,7 +73,7 @@ final class ServerDiagnosisTest {
     }
 
     private static FinalReadsCheck afterAWarning(Faults faults) {
-        FinalReadsCheck check = new FinalReadsCheck(new Cluster(2, 1), Duration.ofSeconds(1), 0);
+        FinalReadsCheck check = new FinalReadsCheck(new Cluster(2, 1), Duration.ofSeconds(1), Duration.ofSeconds(2), 0);
         check.observe(0, 0, new LogLine(LogLine.Level.WARN, "peers", "main", "unknown host nod-1"));
         check.observe(0, 2, new LogLine(LogLine.Level.ERROR, "stderr", "operation", "get failed"));
         check.observe(0, 2, new ExternalSystem.FinalPhaseDue(faults, true, 1, List.of(0, 1, 2)));
@@ -81,7 +81,7 @@ final class ServerDiagnosisTest {
     }
 
     private static FinalReadsCheck withSilentServers(long exitSeconds, int... exited) {
-        FinalReadsCheck check = new FinalReadsCheck(new Cluster(3, 1), Duration.ofSeconds(1), 1);
+        FinalReadsCheck check = new FinalReadsCheck(new Cluster(3, 1), Duration.ofSeconds(1), Duration.ofSeconds(2), 1);
         for (int server : exited) {
             check.observe(Duration.ofSeconds(exitSeconds).toNanos(), server, new NodeLifecycle.Failed("it exits"));
         }
@@ -90,7 +90,8 @@ final class ServerDiagnosisTest {
                 3,
                 new ExternalSystem.FinalPhaseDue(Faults.NONE, false, 1, List.of(0, 1, 2, 3)));
         for (int server = 0; server < 3; server++) {
-            check.observe(Duration.ofSeconds(9).toNanos(), 3, new FinalReadEvent.FinalReadFailed(server, "refused"));
+            check.observe(
+                    Duration.ofSeconds(9).toNanos(), 3, new FinalReadEvent.FinalReadFailed(server, "k", "refused", 0));
         }
         return check;
     }
@@ -136,7 +137,7 @@ final class ServerDiagnosisTest {
     @Test
     void aServerThatServesNoReadIsReportedWithItsLog() {
         FinalReadsCheck check = afterAWarning(Faults.SETTLED);
-        check.observe(0, 2, new FinalReadEvent.FinalReadFailed(0, "timeout"));
+        check.observe(0, 2, new FinalReadEvent.FinalReadFailed(0, "k", "timeout", 0));
 
         assertThatThrownBy(() -> check.finish(1))
                 .hasMessageContaining("its log ends with:\n    WARN unknown host nod-1");

@@ -26,9 +26,11 @@ import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.results.RequiredChecks;
 import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
@@ -61,7 +63,7 @@ import picocli.CommandLine.Parameters;
             "  lockstep explore my.yaml --seeds 1..5000",
             "  lockstep explore raft --budget 1h --shard 1/4 --out part-1",
             "",
-            "The exit code is 1 if a check failed in a run."
+            "The exit code is 1 if a check failed in a run, and 2 if no run decided an enabled check."
         })
 public final class ExploreCommand extends Subcommand {
 
@@ -159,12 +161,7 @@ public final class ExploreCommand extends Subcommand {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress, failFast);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            int exitCode = print(plan, report, exploration.sequel(report, runs -> repetition(plan, runs)), session);
-            if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
-                throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
-                        + " ended before the first run did, so nothing was checked");
-            }
-            return exitCode;
+            return print(plan, report, exploration.sequel(report, runs -> repetition(plan, runs)), session);
         }
     }
 
@@ -187,7 +184,19 @@ public final class ExploreCommand extends Subcommand {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;
         }
-        return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
+        CheckSummary checks = report.hunt().checks();
+        if (checks.status() == CheckStatus.FAILED) {
+            return ExitCode.ofFailure(checks, session);
+        } else if (plan.runs() == 0) {
+            return ExitCode.HELD; // a shard without seeds
+        } else if (report.hunt().runs() == 0 && plan.budget() != null) {
+            throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
+                    + " ended before the first run did, so nothing was checked");
+        }
+        return new RequiredChecks(plan.scenario(), checks)
+                .whyNoVerdict()
+                .map(cause -> ExitCode.noVerdict(cause, session))
+                .orElse(ExitCode.HELD);
     }
 
     /** Returns the command that starts this exploration anew, with a number of runs. */

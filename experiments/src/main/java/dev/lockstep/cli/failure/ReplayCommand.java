@@ -105,14 +105,14 @@ public final class ReplayCommand extends Subcommand {
             if (!picture.isRequested()) {
                 out.println("explain  " + CommandLines.explain(file));
             }
-            return ExitCode.FAILED;
+            return ExitCode.ofFailure(lasting.violations(), session);
         }
         out.println(summary(lasting));
         replay.differences().stream()
                 .filter(difference -> !otherClasses.equals(Optional.of(difference)))
                 .forEach(difference -> out.println("  " + difference));
         if (lasting.outcome().isFailure()) {
-            return ExitCode.FAILED;
+            return ExitCode.ofFailure(lasting.violations(), session);
         }
         FailureRate rate = capsule.rate();
         if (rate != null) {

@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplaySuite {
 
     private final CommandSession session;
+    private final List<Violation> failures = new ArrayList<>();
 
     ReplaySuite(CommandSession session) {
         this.session = session;
@@ -41,11 +43,15 @@ final class ReplaySuite {
             @Nullable String problem,
             @Nullable String otherClasses) {
 
-        static Line of(Path file) {
+        /** Replays a capsule, and adds its violation to a list if it still fails. */
+        static Line of(Path file, List<Violation> failures) {
             try {
                 Capsule capsule = Capsule.read(file);
-                LastingReplay.Outcome outcome =
-                        LastingReplay.of(capsule, ProgressListener.NONE).outcome();
+                LastingReplay replay = LastingReplay.of(capsule, ProgressListener.NONE);
+                LastingReplay.Outcome outcome = replay.outcome();
+                if (outcome.isFailure()) {
+                    failures.add(replay.violations().stream().findFirst().orElse(capsule.violation()));
+                }
                 return new Line(
                         file.toString(),
                         outcome.isFailure(),
@@ -58,10 +64,6 @@ final class ReplaySuite {
             }
         }
 
-        int exitCode() {
-            return fails ? ExitCode.FAILED : problem == null ? ExitCode.HELD : ExitCode.BAD_INPUT;
-        }
-
         private String text() {
             return problem != null
                     ? "UNREADABLE  " + problem.replaceAll("\\s*\\R\\s*", " ")
@@ -72,24 +74,24 @@ final class ReplaySuite {
 
     /** Replays one capsule, prints the result as JSON, and returns the exit code. */
     int printJson(Path file) {
-        Line line = Line.of(file);
+        Line line = Line.of(file, failures);
         if (line.problem() != null) {
             throw new InvalidInputException(line.problem());
         }
         session.printJson(line);
-        return line.exitCode();
+        return line.fails() ? ExitCode.ofFailure(failures, session) : ExitCode.HELD;
     }
 
     /**
      * Replays the capsules in a directory in name order.
      *
-     * @return 1 if any fails, otherwise 2 if any cannot be read, otherwise 0
+     * @return 1 if any fails, otherwise 2 if a check throws or a capsule cannot be read, otherwise 0
      * @throws InvalidInputException if the directory contains no capsules
      */
     int run(Path folder) {
         List<Line> lines = new ArrayList<>();
         for (Path file : capsules(folder)) {
-            Line line = Line.of(file);
+            Line line = Line.of(file, failures);
             lines.add(line);
             session.status(line.text());
         }
@@ -102,7 +104,9 @@ final class ReplaySuite {
                     .println(failing + " of " + lines.size() + " capsules fail"
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }
-        return failing > 0 ? ExitCode.FAILED : unreadable > 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
+        return failing > 0
+                ? ExitCode.ofFailure(failures, session)
+                : unreadable > 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
     }
 
     private static List<Path> capsules(Path folder) {

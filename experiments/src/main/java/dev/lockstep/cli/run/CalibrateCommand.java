@@ -26,6 +26,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -109,7 +110,7 @@ public final class CalibrateCommand extends Subcommand {
             session.messages().println(e.getMessage());
             session.messages().println("A CHECK FAILED, so no model was written");
             session.printReplay(e.capsule().write(Path.of("")));
-            return ExitCode.FAILED;
+            return ExitCode.ofFailure(List.of(e.capsule().violation()), session);
         } catch (RunFailedException e) {
             throw RealSession.explained(e);
         }

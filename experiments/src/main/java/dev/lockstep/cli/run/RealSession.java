@@ -19,6 +19,7 @@ import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
 import dev.lockstep.report.Summary;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
@@ -336,7 +337,10 @@ final class RealSession {
     private int exitCode(Comparison comparison) {
         boolean held = comparison.real().held() && comparison.virtual().result().held();
         if (!held || !bounds.areKept()) {
-            return ExitCode.FAILED;
+            return ExitCode.ofFailure(
+                    CheckSummary.of(comparison.real().checks())
+                            .plus(comparison.virtual().result().checks()),
+                    session);
         }
         return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
     }

@@ -454,7 +454,9 @@ final class TerminalSession implements ExperimentSession {
             printOwnTables(outcome());
         }
         session.messages().flush();
-        return artifacts.capsules().isEmpty() && thresholds.areKept() ? ExitCode.HELD : ExitCode.FAILED;
+        return artifacts.capsules().isEmpty() && thresholds.areKept()
+                ? ExitCode.HELD
+                : ExitCode.ofFailure(checks, session);
     }
 
     /** Prints the output of an experiment that does not report its runs as one result. */

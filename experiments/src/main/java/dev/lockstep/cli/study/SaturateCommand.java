@@ -145,6 +145,6 @@ public final class SaturateCommand extends Subcommand {
         stream.println(failure.capsule().violation().text());
         session.printReplay(file);
 
-        return ExitCode.FAILED;
+        return ExitCode.ofFailure(List.of(failure.capsule().violation()), session);
     }
 }

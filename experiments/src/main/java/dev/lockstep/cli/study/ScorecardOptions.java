@@ -203,6 +203,12 @@ final class ScorecardOptions {
                     report.lead().findings(capsule.map(Failures::replayLines).orElse(List.of())), report::print);
         }
         session.writeReport(report::page);
-        return result.held() ? ExitCode.HELD : ExitCode.FAILED;
+        return result.held()
+                ? ExitCode.HELD
+                : ExitCode.ofFailure(
+                        result.failures().stream()
+                                .map(ScorecardResult.Failure::violation)
+                                .toList(),
+                        session);
     }
 }

@@ -110,7 +110,9 @@ final class SweepSession {
         if (session.isInterrupted() && !result.isComplete()) {
             return ExitCode.INTERRUPTED;
         }
-        return result.held() && thresholds.areKept() && output.isGood() ? ExitCode.HELD : ExitCode.FAILED;
+        return result.held() && thresholds.areKept() && output.isGood()
+                ? ExitCode.HELD
+                : ExitCode.ofFailure(result.checks(), session);
     }
 
     private SweepResult execute(Recorder recorder) {

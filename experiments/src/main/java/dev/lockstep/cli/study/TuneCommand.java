@@ -226,7 +226,11 @@ public final class TuneCommand extends Subcommand {
                     "--budget " + DurationText.format(tuning.plan().budget())
                             + " ended before the unchanged scenario was evaluated, so nothing was tuned");
         }
-        return tuning.held() && tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
+        if (!tuning.held()) {
+            return ExitCode.ofFailure(
+                    tuning.failures().stream().map(Capsule::violation).toList(), session);
+        }
+        return tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
     private static void printFailedVerdict(Tuning tuning, PrintStream out) {

@@ -90,7 +90,9 @@ class ExploreCommandTest {
     void aKnownFailureIsCountedAndDoesNotFailTheCommand() {
         assertThat(stale("1..1", "--set", "checks.known=[{name: STALE, check: linearizability, message: key}]"))
                 .isZero();
-        assertThat(text(out)).containsPattern("known failure STALE +occurred").contains("UNDECIDED");
+        assertThat(text(out))
+                .containsPattern("known failure STALE +occurred.*: it switched off linearizability")
+                .contains("UNDECIDED");
     }
 
     @Test

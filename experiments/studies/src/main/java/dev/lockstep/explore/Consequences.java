@@ -37,7 +37,7 @@ public final class Consequences {
         while (last != null && last.isOfCheck() && shapes.size() < MAX_RUNS) {
             KnownFailure skipped = new KnownFailure(
                     "violation " + shapes.size() + " of the run",
-                    Pattern.quote(last.summary() + " " + last.facts().site()),
+                    Pattern.quote(KnownFailure.textOf(last)),
                     last.invariant());
             scenario = scenario.toBuilder()
                     .checks(scenario.checks().withKnown(skipped))

@@ -6,8 +6,10 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Replay;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,11 @@ public record LastingReplay(
             return new LastingReplay(replay, Outcome.ANCHORS, anchored);
         }
         return new LastingReplay(replay, replay.result().held() ? Outcome.HELD : Outcome.ANOTHER, null);
+    }
+
+    /** Returns the violations of the run that determined the outcome. */
+    public List<Violation> violations() {
+        return anchored == null ? replay.result().violations() : List.of(anchored.violation());
     }
 
     private static boolean failsSameCheck(Capsule capsule, RunResult result) {

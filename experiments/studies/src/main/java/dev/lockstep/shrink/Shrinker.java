@@ -12,6 +12,7 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LogContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -139,7 +140,7 @@ public final class Shrinker {
         Violation found = OrderedExecutor.callUnless(isLate, () -> run.findViolation(cancelling))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
-                        false));
+                        List.of()));
         // throw sites move with the source, and older capsules have no rule
         String rule = violation.facts().rule();
         boolean isOtherRule = !rule.isEmpty()
@@ -150,7 +151,7 @@ public final class Shrinker {
                     "the capsule has a violation of " + violation.invariant()
                             + (found.invariant().equals(violation.invariant()) ? " with the rule " + rule : "")
                             + "; the new run has a " + found.text(),
-                    true);
+                    List.of(found));
         }
         return Capsule.of(run, found);
     }

@@ -36,7 +36,13 @@ public final class ApplicationChecks {
 
     /** Returns the names under which results list these checks. */
     public static List<String> names(Scenario scenario) {
-        return of(scenario, FaultHistory.NONE, new Suspicions(scenario.duration(), false), true).stream()
+        return of(
+                        scenario,
+                        FaultHistory.NONE,
+                        new Suspicions(scenario.duration(), false),
+                        new KnownFailures(scenario),
+                        true)
+                .stream()
                 .map(Invariant::name)
                 .toList();
     }
@@ -73,7 +79,8 @@ public final class ApplicationChecks {
      *
      * @param isOrdered whether the events of different nodes arrive in causal order
      */
-    static List<Invariant> of(Scenario scenario, FaultHistory faults, Suspicions suspicions, boolean isOrdered) {
+    static List<Invariant> of(
+            Scenario scenario, FaultHistory faults, Suspicions suspicions, KnownFailures known, boolean isOrdered) {
         GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
         List<IntFunction<ApplicationCheck>> checks = new ArrayList<>();
         MutualExclusion exclusion = scenario.checks().mutualExclusion();
@@ -90,7 +97,7 @@ public final class ApplicationChecks {
             Duration within = within(delivery, scenario.deployment()).plus(longestDowntime(scenario));
             checks.add(group -> {
                 MissingMessages missing =
-                        new MissingMessages(group, within, delivery.within() != null, faults, suspicions);
+                        new MissingMessages(group, within, delivery.within() != null, faults, suspicions, known);
                 return new ApplicationCheck(new DeliveryCheck(delivery, groups.one(), missing, isOrdered), null, true);
             });
         }

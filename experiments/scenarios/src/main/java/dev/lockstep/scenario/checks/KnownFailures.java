@@ -1,20 +1,32 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.Comparators;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.MutualExclusion;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.checks.KnownCrashes.Outage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +35,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownFailures {
 
-    /** The rules of safety checks that a node can violate by staying down. */
-    private static final Set<String> LIVENESS_RULES =
+    /** The rules of other checks than those of liveness that a node can violate by staying down. */
+    private static final Set<String> WAITS =
             Set.of(ExternalSystem.NOT_RECOVERED, ExternalSystem.UNAVAILABLE, "pattern-never-matches");
+
+    /** The other checks that such a node can leave undecided. */
+    private static final Set<String> WAITING = Set.of(ExternalSystem.FINAL_READS, Delivery.NAME, MutualExclusion.NAME);
+
+    /** The checks that judge each event by itself, so that a known violation hides no other. */
+    private static final Set<String> STATELESS = Set.of(ExternalSystem.FORBIDDEN_LOG_LINES, AssertionsCheck.NAME);
 
     private final List<KnownFailure> entries;
     private final long[] counts;
@@ -33,11 +51,19 @@ final class KnownFailures {
     /** Why each affected check is undecided. */
     private final Map<String, String> reasons = new TreeMap<>();
 
-    private long firstCrashNanos = Long.MAX_VALUE;
+    /** The known failure that has switched off each check, wholly or in part. */
+    private final Map<String, String> switchedOff = new TreeMap<>();
 
-    KnownFailures(@Nullable List<KnownFailure> entries) {
-        this.entries = entries == null ? List.of() : entries;
-        this.counts = new long[this.entries.size()];
+    private final KnownCrashes crashes;
+
+    KnownFailures(Scenario scenario) {
+        this.entries = Objects.requireNonNullElse(scenario.checks().known(), List.of());
+        this.counts = new long[entries.size()];
+        this.crashes = new KnownCrashes(scenario);
+    }
+
+    KnownCrashes crashes() {
+        return crashes;
     }
 
     boolean isEmpty() {
@@ -46,44 +72,85 @@ final class KnownFailures {
 
     /** Returns whether a node's failure is known, in which case the node crashes and the run continues. */
     synchronized boolean toleratesCrash(InvariantViolation failure) {
-        boolean isKnown = failure.invariant().equals(FailedCode.NODE) && excuses(failure);
-        if (isKnown) {
-            firstCrashNanos = Math.min(firstCrashNanos, failure.timeNanos());
-        }
-        return isKnown;
+        Optional<String> known = failure.invariant().equals(FailedCode.NODE)
+                ? count(CheckLedger.toViolation(failure), FailedCode.NODE)
+                : Optional.empty();
+        known.ifPresent(name -> crashes.add(name, failure.node(), failure.timeNanos()));
+        return known.isPresent();
     }
 
-    /** Returns whether a violation is a known failure, or a lack of progress after one has crashed a node, and records it if so. */
-    boolean excuses(InvariantViolation thrown) {
-        return excuses(thrown, thrown.invariant(), false, thrown.timeNanos());
+    /** Returns whether a known failure explains the violation that has ended the run, and so all of these checks. */
+    boolean excusesEnd(InvariantViolation thrown, List<Invariant> checks) {
+        Optional<String> known = excuse(thrown, thrown.invariant(), false, thrown.timeNanos());
+        known.ifPresent(name -> checks.stream()
+                .filter(check -> !check.interests().isEmpty())
+                .forEach(check -> switchOff(check.name(), name)));
+        return known.isPresent();
     }
 
-    /** Leaves the named check undecided. It may differ from the violation's name if the check combines several invariants. */
-    private synchronized boolean excuses(InvariantViolation thrown, String check, boolean isLiveness, long nowNanos) {
+    /**
+     * Returns the known failure that a violation is, or whose crash may explain it.
+     *
+     * @param check is then undecided. It differs from the violation's name if it combines several invariants
+     */
+    private Optional<String> excuse(InvariantViolation thrown, String check, boolean isLiveness, long nowNanos) {
         Violation violation = CheckLedger.toViolation(thrown);
+        Optional<String> known = count(violation, check);
+        if (known.isPresent() || isEmpty() || !(isLiveness || isWait(violation))) {
+            return known;
+        }
+        Optional<Outage> outage = crashes.explaining(violation, nowNanos);
+        outage.ifPresent(cause -> attribute(check, cause, violation.summary()));
+        return outage.map(Outage::failure);
+    }
+
+    private synchronized Optional<String> count(Violation violation, String check) {
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).matches(violation)) {
                 counts[i]++;
-                reasons.putIfAbsent(check, KnownFailure.PREFIX + entries.get(i).name() + " occurred");
-                return true;
+                leaveUndecided(check, entries.get(i).name() + " occurred");
+                return Optional.of(entries.get(i).name());
             }
         }
-        boolean mayFollow = firstCrashNanos <= nowNanos && (isLiveness || needsEveryNode(violation));
-        if (mayFollow) {
-            reasons.putIfAbsent(
-                    check, KnownFailure.PREFIX + "crashed a node, which may explain this: " + violation.summary());
-        }
-        return mayFollow;
+        return Optional.empty();
     }
 
-    private static boolean needsEveryNode(Violation violation) {
+    /** A deadlock that no single node detects is a call that waits for another node. */
+    private static boolean isWait(Violation violation) {
         String rule = violation.facts().rule();
-        return LIVENESS_RULES.contains(rule)
-                || violation.invariant().equals(FailedCode.DEADLOCK)
-                || (violation.invariant().equals(Delivery.NAME) && rule.equals("message-lost"));
+        return WAITS.contains(rule) || (violation.invariant().equals(FailedCode.DEADLOCK) && violation.node() < 0);
     }
 
-    /** Returns the entries that the ledger gains: the checks that are undecided, and the count of each known failure. */
+    /** Leaves a check undecided because an outage may explain its problem. */
+    void attribute(String check, Outage outage, String problem) {
+        leaveUndecided(check, "crashed a node, which may explain this: " + problem);
+        switchOff(check, outage.failure());
+    }
+
+    /** The minimum does not depend on the order in which the threads of groups arrive. */
+    private synchronized void leaveUndecided(String check, String reason) {
+        reasons.merge(check, KnownFailure.PREFIX + reason, Comparators::min);
+    }
+
+    private synchronized void switchOff(String check, String failure) {
+        switchedOff.merge(check, failure, Comparators::min);
+    }
+
+    /** Returns whether a known failure accounts for a part that a check has left undecided in a group, or in any for -1. */
+    synchronized boolean accountsFor(Undecided part, boolean isLiveness, int group) {
+        String anomaly = switchedOff.get(LinearizableClients.NAME);
+        if (anomaly != null && part.check().equals(ExternalSystem.FINAL_READS)) {
+            leaveUndecided(part.check(), anomaly + " occurred: " + part.reason());
+            switchOff(part.check(), anomaly);
+            return true;
+        }
+        Optional<Outage> outage =
+                isLiveness || WAITING.contains(part.check()) ? crashes.atEnd(group) : Optional.empty();
+        outage.ifPresent(cause -> attribute(part.check(), cause, part.reason()));
+        return outage.isPresent();
+    }
+
+    /** Returns the entries that the ledger gains: the checks that are undecided or switched off, and the count of each known failure. */
     synchronized List<CheckResult> results() {
         List<CheckResult> results = new ArrayList<>();
         reasons.forEach((check, reason) -> results.add(CheckResult.uncounted(check, CheckStatus.UNDECIDED, reason)));
@@ -96,40 +163,106 @@ final class KnownFailures {
                     "times",
                     hasOccurred ? "" : "if it is fixed, remove it from checks.known"));
         }
+        switchedOff.forEach((check, failure) -> results.add(CheckResult.uncounted(
+                KnownFailure.PREFIX + failure + KnownFailure.SWITCHED_OFF + check, CheckStatus.UNDECIDED, "")));
         return results;
     }
 
-    /** Wraps a check so that the violations that this object {@linkplain #excuses excuses} do not end the run. */
+    /** Wraps a check so that the violations that known failures explain end neither the run nor the check of another group. */
     Invariant guard(Invariant check, boolean isLiveness) {
-        return isEmpty() ? check : new Guard(check, isLiveness);
+        return isEmpty()
+                ? check
+                : GroupIds.wrapEach(check, (part, group, asReported) -> new Guard(part, isLiveness, group, asReported));
     }
 
-    private final class Guard extends InterceptingCheck {
+    private final class Guard implements Invariant {
+        private final Invariant check;
         private final boolean isLiveness;
+        private final int group;
+        private final UnaryOperator<InvariantViolation> asReported;
+        private boolean isOff;
 
-        Guard(Invariant check, boolean isLiveness) {
-            super(check);
+        Guard(Invariant check, boolean isLiveness, int group, UnaryOperator<InvariantViolation> asReported) {
+            this.check = check;
             this.isLiveness = isLiveness;
+            this.group = group;
+            this.asReported = asReported;
         }
 
         @Override
-        Undecided intercept(InvariantViolation violation, long nowNanos) {
-            if (!excuses(violation, name(), isLiveness, nowNanos)) {
-                throw violation;
+        public void observe(long timeNanos, int node, ProtocolEvent event) {
+            try {
+                if (!isOff) {
+                    check.observe(timeNanos, node, event);
+                }
+            } catch (InvariantViolation violation) {
+                requireExcuse(violation, timeNanos);
+                // a violation leaves the state of other checks inconsistent
+                isOff = !STATELESS.contains(name()) && !name().equals(Delivery.NAME);
             }
-            return new Undecided(name(), "the rest of the run", 0, "a known failure occurred");
         }
 
-        /** Other checks have state, which a violation leaves inconsistent. */
         @Override
-        boolean continues() {
-            return name().equals(ExternalSystem.FORBIDDEN_LOG_LINES) || name().equals(AssertionsCheck.NAME);
+        public void finish(long endNanos) {
+            Set<String> reported = new HashSet<>();
+            while (!isOff) {
+                try {
+                    check.finish(endNanos);
+                    return;
+                } catch (InvariantViolation violation) {
+                    requireExcuse(violation, endNanos);
+                    // only the final reads continue with their next violation
+                    isOff = !name().equals(ExternalSystem.FINAL_READS) || !reported.add(violation.detail());
+                }
+            }
         }
 
-        /** The ledger gets the reason from {@link #results}, so that {@code checks.undecided} does not apply to it. */
+        private void requireExcuse(InvariantViolation violation, long nowNanos) {
+            String failure = excuse(asReported.apply(violation), name(), isLiveness, nowNanos)
+                    .orElseThrow(() -> violation);
+            if (!STATELESS.contains(name())) {
+                switchOff(name(), failure);
+            }
+        }
+
+        /** The ledger gets the other reasons from {@link #results}, so that {@code checks.undecided} does not apply to them. */
         @Override
         public List<Undecided> undecided() {
-            return isDowngraded() ? List.of() : super.undecided();
+            return isOff
+                    ? List.of()
+                    : check.undecided().stream()
+                            .filter(part -> !accountsFor(part, isLiveness, group))
+                            .toList();
+        }
+
+        @Override
+        public String name() {
+            return check.name();
+        }
+
+        @Override
+        public List<Class<? extends ProtocolEvent>> interests() {
+            return check.interests();
+        }
+
+        @Override
+        public List<String> requiredEvents() {
+            return check.requiredEvents();
+        }
+
+        @Override
+        public boolean isDeferrable() {
+            return check.isDeferrable();
+        }
+
+        @Override
+        public @Nullable Examined examined() {
+            return check.examined();
+        }
+
+        @Override
+        public InvariantViolation violation(String detail) {
+            return check.violation(detail);
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.scenario.Delivery;
 import dev.lockstep.scenario.checks.FaultHistory.Calm;
+import dev.lockstep.scenario.checks.KnownCrashes.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides at the end of a run whether the messages that have not arrived are lost, in flight, or possibly either. */
@@ -35,6 +37,7 @@ final class MissingMessages {
     private final boolean isDeadline;
     private final FaultHistory faults;
     private final Suspicions suspicions;
+    private final KnownFailures known;
 
     private record Awaited(int group, String id) {}
 
@@ -87,7 +90,14 @@ final class MissingMessages {
      *
      * @param isDeadline whether the user has set {@code within}; otherwise only a repeat of full length shows a loss
      */
-    MissingMessages(int group, Duration within, boolean isDeadline, FaultHistory faults, Suspicions suspicions) {
+    MissingMessages(
+            int group,
+            Duration within,
+            boolean isDeadline,
+            FaultHistory faults,
+            Suspicions suspicions,
+            KnownFailures known) {
+        this.known = known;
         this.group = group;
         this.withinNanos = within.toNanos();
         this.isDeadline = isDeadline;
@@ -121,6 +131,9 @@ final class MissingMessages {
                 .filter(message -> !message.isReceived())
                 .filter(message -> !suspicions.isRepeat() || suspicions.awaits(new Awaited(group, message.id)))
                 .toList();
+        for (Outage outage : known.crashes().in(group)) {
+            missing = outside(outage, missing, sent);
+        }
         if (missing.isEmpty()) {
             return Optional.empty();
         }
@@ -139,6 +152,24 @@ final class MissingMessages {
             suspect(missing, summary, Comparators.max(healed.get(), Duration.ofNanos(endNanos)));
         }
         return Optional.empty();
+    }
+
+    /** Returns the missing messages that a known crash cannot explain. It covers those in flight, until deliveries resume. */
+    private List<Message> outside(Outage outage, List<Message> missing, List<Message> sent) {
+        List<Message> arrived = sent.stream().filter(Message::isReceived).toList();
+        boolean isConsumer = arrived.stream().anyMatch(message -> message.receiver == outage.nodeInGroup());
+        long recoveryNanos = arrived.stream()
+                .filter(message -> message.sentNanos >= outage.restartNanos()
+                        && (!isConsumer || message.receiver == outage.nodeInGroup()))
+                .mapToLong(message -> message.firstReceivedNanos - outage.restartNanos())
+                .reduce(withinNanos, Math::min);
+        Predicate<Message> isCovered = message -> message.sentNanos >= outage.crashNanos() - withinNanos
+                && message.sentNanos - recoveryNanos <= outage.restartNanos();
+        List<Message> covered = missing.stream().filter(isCovered).toList();
+        if (!covered.isEmpty()) {
+            known.attribute(Delivery.NAME, outage, count(covered, sent) + " missing (" + ids(covered) + ")");
+        }
+        return missing.stream().filter(isCovered.negate()).toList();
     }
 
     private void suspect(List<Message> missing, String summary, Duration calmFrom) {

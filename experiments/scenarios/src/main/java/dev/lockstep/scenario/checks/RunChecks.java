@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checks of one run. Creates those that the scenario enables and accounts for all others, so that none is skipped silently. */
@@ -59,7 +60,7 @@ public final class RunChecks {
     public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
         this.settings = run.scenario().checks();
-        this.known = new KnownFailures(settings.known());
+        this.known = new KnownFailures(run.scenario());
         this.deployment = run.scenario().deployment();
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
         this.assertions = new AssertionsCheck(run.cluster());
@@ -83,8 +84,10 @@ public final class RunChecks {
 
     /** Returns the invariants that the host must run. */
     public List<Invariant> active() {
-        return checks.active().stream()
-                .filter(check -> suspicions().runs(check.name()))
+        return Stream.concat(
+                        checks.active().stream(),
+                        known.isEmpty() ? Stream.<Invariant>empty() : Stream.<Invariant>of(known.crashes()))
+                .filter(check -> check instanceof KnownCrashes || suspicions().runs(check.name()))
                 .toList();
     }
 
@@ -201,7 +204,9 @@ public final class RunChecks {
         try {
 
             active().forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
-            undecided.addAll(suspicions().doubts());
+            suspicions().doubts().stream()
+                    .filter(doubt -> !known.accountsFor(doubt, false, -1))
+                    .forEach(undecided::add);
             undecided.removeAll(withdrawn);
             ledger = withoutClientAdvice(CheckLedger.completed(listed(), activity, undecided))
                     .with(known.results())
@@ -212,10 +217,13 @@ public final class RunChecks {
         if (confirmed != null) {
             return ledger.failing(atEnd.apply(confirmed));
         }
-        if (settings.undecided() != UndecidedChecks.FAIL || undecided.isEmpty()) {
+        boolean isDecided = undecided.isEmpty() && CheckStatus.of(ledger.checks()) != CheckStatus.NOT_RUN;
+        if (settings.undecided() != UndecidedChecks.FAIL || isDecided) {
             return ledger;
         }
-        Undecided first = undecided.get(0);
+        Undecided first = undecided.isEmpty()
+                ? new Undecided("checks", "the whole run", 0, "nothing was checked")
+                : undecided.get(0);
         return ledger.failing(atEnd.apply(
                 new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL").rule("undecided")));
     }
@@ -230,7 +238,7 @@ public final class RunChecks {
                 && violation.getCause() instanceof InvalidInputException malformed) {
             throw malformed;
         }
-        CheckLedger ledger = known.excuses(violation)
+        CheckLedger ledger = known.excusesEnd(violation, listed())
                 ? CheckLedger.abandoned(listed(), activity)
                 : CheckLedger.cutShort(listed(), activity, violation);
         return withoutClientAdvice(ledger).with(known.results());
@@ -299,6 +307,7 @@ public final class RunChecks {
                         run.scenario(),
                         new FaultHistory(run::allFaults, run.healing()::healedCompletely),
                         suspicions(),
+                        known,
                         isOrdered)
                 .forEach(check -> add(check, null));
     }

@@ -26,7 +26,7 @@ public final class CheckText {
     private static final String FAILED = "A CHECK FAILED";
     private static final String UNDECIDED = "no check failed, but UNDECIDED: ";
     private static final String PASSED = "all checks held";
-    private static final String NOT_RUN = "nothing was checked";
+    static final String NOT_RUN = "nothing was checked";
 
     private CheckText() {}
 
@@ -108,7 +108,7 @@ public final class CheckText {
 
     private static List<Row> enabledRows(CheckSummary summary) {
         return summary.checks().stream()
-                .filter(check -> !NotEnabled.inEveryRun(check))
+                .filter(check -> !NotEnabled.inEveryRun(check) && !isSwitchedOff(check))
                 .sorted(Comparator.comparing(check -> check.runs().status()))
                 .map(check -> new Row(
                         check.name(),
@@ -116,13 +116,26 @@ public final class CheckText {
                                 ? occurrences(check.runs())
                                 : outcome(check, summary.runs().total()),
                         examined(check),
-                        check.runs().failed() > 0
-                                        || NotEnabled.includes(check.reason())
-                                        || (isKnownFailure(check.name())
-                                                && check.runs().undecided() > 0)
-                                ? ""
-                                : check.reason()))
+                        reason(check, summary)))
                 .toList();
+    }
+
+    private static String reason(CheckSummary.Total check, CheckSummary summary) {
+        if (!isKnownFailure(check.name()) || check.runs().undecided() == 0) {
+            return check.runs().failed() > 0 || NotEnabled.includes(check.reason()) ? "" : check.reason();
+        }
+        String prefix = check.name() + KnownFailure.SWITCHED_OFF;
+        String names = summary.checks().stream()
+                .map(CheckSummary.Total::name)
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : "it" + KnownFailure.SWITCHED_OFF + names;
+    }
+
+    /** Returns whether an entry names a check that a known failure has switched off. It shares the row of that failure. */
+    private static boolean isSwitchedOff(CheckSummary.Total check) {
+        return isKnownFailure(check.name()) && check.examined() == null;
     }
 
     /**

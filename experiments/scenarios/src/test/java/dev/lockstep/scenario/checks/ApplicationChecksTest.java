@@ -210,10 +210,12 @@ class ApplicationChecksTest {
 
     @Test
     void unorderedEventsDecideOnlyLosses() {
+        Scenario scenario = scenario("mutualExclusion: {}, delivery: {order: true}", "");
         List<Invariant> checks = ApplicationChecks.of(
-                scenario("mutualExclusion: {}, delivery: {order: true}", ""),
+                scenario,
                 FaultHistory.NONE,
                 new Suspicions(Duration.ofMinutes(6), false),
+                new KnownFailures(scenario),
                 false);
         for (Invariant check : checks) {
             List.of(0, 1).forEach(node -> check.observe(1, node, new ApplicationEvent("acquired", Map.of())));

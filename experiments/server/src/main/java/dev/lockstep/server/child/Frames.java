@@ -101,7 +101,7 @@ public final class Frames {
         } else if (event instanceof FinalReadEvent.FinalRead read) {
             return Frame.of(Kind.EVENT, "read", read.server(), read.key(), text(read.value()));
         } else if (event instanceof FinalReadEvent.FinalReadFailed failed) {
-            return Frame.of(Kind.EVENT, "unread", failed.server(), failed.reason());
+            return Frame.of(Kind.EVENT, "unread", failed.server(), failed.key(), failed.reason(), failed.retryNanos());
         }
         throw new IllegalStateException("no frame for " + event);
     }
@@ -152,7 +152,8 @@ public final class Frames {
             case "phase" -> new FinalReadEvent.FinalPhaseBegan(ExternalSystem.Faults.valueOf(frame.text(1)));
             case "reading" -> new FinalReadEvent.FinalReadsBegan();
             case "read" -> new FinalReadEvent.FinalRead(frame.integer(1), frame.text(2), optional(frame.text(3)));
-            case "unread" -> new FinalReadEvent.FinalReadFailed(frame.integer(1), frame.text(2));
+            case "unread" ->
+                new FinalReadEvent.FinalReadFailed(frame.integer(1), frame.text(2), frame.text(3), frame.number(4));
             default -> throw new IllegalStateException("no event in " + frame);
         };
     }

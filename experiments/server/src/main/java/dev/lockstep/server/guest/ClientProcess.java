@@ -90,7 +90,7 @@ public final class ClientProcess implements ThreadedGuest {
                     || RuntimeFeature.COMPLETE_FINAL_READS.isIn(node.runtimeRevision())) {
                 // replicas may lag, so they have half of the phase to catch up
                 TimeUnit.NANOSECONDS.sleep(plan.finalReads().toNanos() / 2);
-                new FinalReader(constructor, plan, new ArrayList<>(writtenKeys), node).start();
+                new FinalReader(constructor, plan, new ArrayList<>(writtenKeys), node, ended.faults()).start();
             }
         }
     }

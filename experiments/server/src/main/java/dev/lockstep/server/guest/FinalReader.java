@@ -1,6 +1,8 @@
 package dev.lockstep.server.guest;
 
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.server.ClientPlan;
 import dev.lockstep.server.FinalReadEvent;
@@ -21,6 +23,8 @@ final class FinalReader {
     private final ClientPlan plan;
     private final List<String> keys;
     private final GuestServices services;
+    private final boolean skipsFailures;
+    private final long retryNanos;
 
     /** The last read of each key from each server. */
     private final @Nullable FinalRead[][] reads;
@@ -29,11 +33,16 @@ final class FinalReader {
             Constructor<? extends ServerClient> constructor,
             ClientPlan plan,
             List<String> keys,
-            GuestServices services) {
+            GuestServices services,
+            ExternalSystem.Faults faults) {
         this.constructor = constructor;
         this.plan = plan;
         this.keys = keys;
         this.services = services;
+        skipsFailures = RuntimeFeature.INDEPENDENT_FINAL_READS.isIn(services.runtimeRevision());
+        retryNanos = skipsFailures && faults != ExternalSystem.Faults.ACTIVE
+                ? plan.config().timeout().plusMillis(RETRY_MILLIS).toNanos()
+                : 0;
         reads = new FinalRead[keys.size()][plan.servers().size()];
     }
 
@@ -51,15 +60,15 @@ final class FinalReader {
             // a late write can unsettle a key again, so this continues until the run ends
             while (true) {
                 readUnsettledKeys(server, connection);
-                Thread.sleep(RETRY_MILLIS);
             }
         } catch (InterruptedException e) {
             services.abort(e);
         }
     }
 
-    /** Reads until the first failure. */
+    /** Tries each key once, and waits after each failure, or else at the end. */
     private void readUnsettledKeys(int server, ConnectionPool connection) throws InterruptedException {
+        boolean hasWaited = false;
         for (int key = 0; key < keys.size(); key++) {
             if (isSettled(reads[key])) {
                 continue;
@@ -70,13 +79,21 @@ final class FinalReader {
                 String reason = result instanceof ClientEvent.Failed failed
                         ? failed.reason()
                         : ((ClientEvent.Abandoned) result).reason();
-                services.emit(new FinalReadEvent.FinalReadFailed(server, reason));
-                break;
+                services.emit(new FinalReadEvent.FinalReadFailed(server, keys.get(key), reason, retryNanos));
+                if (!skipsFailures) {
+                    break;
+                }
+                Thread.sleep(RETRY_MILLIS);
+                hasWaited = true;
+                continue;
             }
             FinalRead read =
                     new FinalRead(server, keys.get(key), succeeded.outcome().value());
             reads[key][server] = read;
             services.emit(read);
+        }
+        if (!hasWaited) {
+            Thread.sleep(RETRY_MILLIS);
         }
     }
 

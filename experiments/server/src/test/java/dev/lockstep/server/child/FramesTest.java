@@ -35,7 +35,7 @@ final class FramesTest {
                         new ClientEvent.Failed(2, "a"),
                         new ClientEvent.Abandoned(3, "b"),
                         new FinalReadEvent.FinalRead(1, "k", null),
-                        new FinalReadEvent.FinalReadFailed(2, "c")))
+                        new FinalReadEvent.FinalReadFailed(2, "k", "c", 3)))
                 .allSatisfy(event -> assertThat(Frames.event(Frames.of(event))).isEqualTo(event));
     }
 }

@@ -1,0 +1,57 @@
+package dev.lockstep.scenario.results;
+
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckSummary.Total;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.ApplicationChecks;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Decides whether many runs without a failure amount to a pass, for the command line and the Java API alike. */
+@Internal
+public record RequiredChecks(Scenario scenario, CheckSummary summary) {
+
+    /** Returns why an exploration has no verdict: no check ever passed, or one that is enabled never did. */
+    public Optional<String> whyNoVerdict() {
+        boolean hasChecked = summary.checks().stream()
+                .anyMatch(check -> check.runs().passed() > 0
+                        || (isAboutKnownFailure(check) && check.runs().undecided() > 0));
+        return neverDecided(summary, this::isEnabled)
+                .or(() -> hasChecked ? Optional.empty() : Optional.of(CheckText.NOT_RUN));
+    }
+
+    /** Returns a clause with the required checks that passed in no run, if there are any. */
+    public static Optional<String> neverDecided(CheckSummary summary, Predicate<Total> isRequired) {
+        List<String> names = summary.checks().stream()
+                .filter(check -> check.runs().passed() == 0 && isRequired.test(check) && !isAboutKnownFailure(check))
+                .map(Total::name)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of("no run decided " + String.join(", ", names));
+    }
+
+    /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. */
+    public boolean isEnabled(Total check) {
+        Checks asked = scenario.checks();
+        boolean isUndecided = check.runs().undecided() > 0 && !passesUnlisted(check);
+        return switch (check.name()) {
+            case Recovery.NAME -> asked.recovery() != null;
+            case LinearizableClients.NAME -> asked.linearizability() || isUndecided;
+            default -> isUndecided || ApplicationChecks.names(scenario).contains(check.name());
+        };
+    }
+
+    /** Checks such as {@code deadlock} count nothing, and appear only in the runs that they do not pass. */
+    private boolean passesUnlisted(Total check) {
+        return check.examined() == null && check.runs().total() < summary.runs().total();
+    }
+
+    private static boolean isAboutKnownFailure(Total check) {
+        return check.name().startsWith(KnownFailure.PREFIX) || check.reason().startsWith(KnownFailure.PREFIX);
+    }
+}
