@@ -32,9 +32,7 @@ class ForwardingTest {
             "TwinNode.timeout",
             "TwinNode$TwinContext.emit",
             "TwinNode$TwinContext.storage",
-            "MachineSaturation$Guarded.finish",
-            "MachineSaturation$Guarded.observe",
-            "FinalBacklogGuard.observe",
+            "ExcusedCheck.observe",
             "RenewalLoad.observe",
             "RenewalLoad.start",
             "UndecidedRuns.completed",
@@ -105,9 +103,7 @@ class ForwardingTest {
             new Exemption(
                     "(RaftInvariants|PbftInvariants|StreamedLinearizability).isDeferrable .*",
                     "its protocol allows deferred observers, which covers all parts"),
-            new Exemption(
-                    "((SynchronyMonitor|MachineSaturation).Guarded|FinalBacklogGuard).isDeferrable .*",
-                    "reads the simulation, whatever its delegate reads"),
+            new Exemption("ExcusedCheck.isDeferrable .*", "reads the simulation, whatever its delegate reads"),
             new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
             new Exemption("WindowedStream.Packet\\..*", "has parts of several messages, and does not stand in for one"),
             new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),

@@ -122,7 +122,7 @@ class NoFalseAlarmTest {
 
         assertThat(afterTheBacklog.failed()).as(afterTheBacklog.text()).isFalse();
         assertThat(Commands.run(server).text())
-                .contains("UNDECIDED", "still busy")
+                .contains("UNDECIDED", "but the disk of", "increase options.finalReads")
                 .doesNotContain("violation of");
     }
 
@@ -153,7 +153,7 @@ class NoFalseAlarmTest {
                 .with("network.loss=0", "network.topology.mesh.delay=300ms", "duration=10s");
 
         assertThat(Commands.run(server).text())
-                .containsPattern("no final read, but the congestion window")
+                .containsPattern("no final read.*, but the congestion window")
                 .doesNotContain("violation of");
     }
 

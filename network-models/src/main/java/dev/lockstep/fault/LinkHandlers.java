@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The handlers of link faults that apply to all messages. Each fault is implemented as a network rule. */
 final class LinkHandlers {
@@ -279,6 +280,12 @@ final class LinkHandlers {
             return impairments
                     .unless(isNeutral, NO_MESSAGE)
                     .and(injector.enforce(new LinkRule.Limit(rule.links(), rate, endNanos), fault, NO_MESSAGE));
+        }
+
+        /** No timeout can bound the retries on links that lose half of their messages. */
+        @Override
+        public @Nullable LinkSet unusable(LinkFault.Degrade fault, Cluster cluster) {
+            return fault.loss() + fault.corrupt() >= 0.5 ? between(fault.from(), fault.to(), cluster) : null;
         }
 
         @Override

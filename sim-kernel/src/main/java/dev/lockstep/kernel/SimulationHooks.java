@@ -152,6 +152,11 @@ public final class SimulationHooks {
         return storage == null ? 0 : storage.sharedSyncNanos();
     }
 
+    /** Returns whether a node is paused. */
+    public boolean isPaused(int node) {
+        return (nodes.flags(node) & NodeTable.PAUSED) != 0;
+    }
+
     /** Returns the total size of the data on a node's disk. */
     public long storedBytes(int node) {
         SimulatedStorage storage = nodes.storage(node);
@@ -221,7 +226,7 @@ public final class SimulationHooks {
         long nowNanos = simulation.nowNanos();
         for (Partition partition : loop.all()) {
             partition.callback.exitActions().forEach((node, action) -> {
-                if (action instanceof ThreadedProcess process && (nodes.flags(node) & NodeTable.PAUSED) == 0) {
+                if (action instanceof ThreadedProcess process && !isPaused(node)) {
                     LocalClock clock = nodes.clock(node);
                     waitingThreads.put(
                             node, process.waitingThreads(clock == null ? nowNanos : clock.monotonicNanos(nowNanos)));

@@ -92,7 +92,7 @@ public final class QuorumConnectivity {
 
     /** Returns whether some client can exchange messages with a replica that receives from a quorum. */
     boolean servesAClient(Quorum quorum) {
-        for (int node = 0; node < replicas; node++) {
+        for (int node = down.nextClearBit(0); node < replicas; node = down.nextClearBit(node + 1)) {
             BitSet senders = sendersTo(node);
             if (!quorum.isLedBy(node, senders.get(0, replicas))) {
                 continue;

@@ -9,6 +9,9 @@ import dev.lockstep.measure.waits.AnySuccess;
 import dev.lockstep.measure.waits.AwaitedOperation;
 import dev.lockstep.measure.waits.Backlog;
 import dev.lockstep.measure.waits.ClientWaits;
+import dev.lockstep.measure.waits.Excuses;
+import dev.lockstep.measure.waits.Overdue;
+import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -16,7 +19,8 @@ import dev.lockstep.protocol.ClientEvent;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A bounded liveness check: every operation invoked after the last fault has healed must succeed within a time bound.
@@ -35,21 +39,18 @@ public final class Recovery implements Invariant {
      *
      * @param backlog the operations whose success restarts the deadline of another
      * @param failuresUntil operations invoked before this time may fail, because their clients give up during recovery
-     * @param laterFailures why a later failure is undecided instead of a violation, or null
      */
     @Internal
-    public record Allowance(
-            Backlog.Order backlog,
-            Duration failuresUntil,
-            @Nullable String laterFailures) {
+    public record Allowance(TimeLimit limit, Backlog.Order backlog, Duration failuresUntil) {
 
         /** For a deadline that the scenario sets. */
-        public static final Allowance NONE = new Allowance(Backlog.Order.NONE, Duration.ZERO, null);
+        public static final Allowance NONE = new Allowance(TimeLimit.FIXED_DEADLINE, Backlog.Order.NONE, Duration.ZERO);
     }
 
     private final Allowance allowance;
     private final Backlog backlog;
     private final long healedNanos;
+    private final Predicate<AwaitedOperation> precedesHealing;
     private final long boundNanos;
     private final ClientWaits waits = new ClientWaits();
 
@@ -57,11 +58,14 @@ public final class Recovery implements Invariant {
     private final BitSet clients = new BitSet();
 
     private final AnySuccess anySuccess;
+    private final Excuses excuses;
 
     private long invoked;
     private long succeeded;
     private long endNanos;
-    private long excusedFailures;
+
+    /** When an overdue operation was last excused, and the bound started again. */
+    private long excusedNanos;
 
     /**
      * Creates the check for one run.
@@ -70,16 +74,18 @@ public final class Recovery implements Invariant {
      * @param bound the maximum latency of an operation invoked from then on
      */
     public Recovery(Duration healed, Duration bound) {
-        this(healed, bound, Allowance.NONE, new AnySuccess());
+        this(healed, bound, Allowance.NONE, new AnySuccess(), Excuses.WITHOUT_EVIDENCE);
     }
 
     /** Creates the check for one of several groups, which share {@code anySuccess}. */
     @Internal
-    public Recovery(Duration healed, Duration bound, Allowance allowance, AnySuccess anySuccess) {
+    public Recovery(Duration healed, Duration bound, Allowance allowance, AnySuccess anySuccess, Excuses excuses) {
+        this.excuses = excuses;
         this.allowance = allowance;
         this.backlog = new Backlog(allowance.backlog, bound.toNanos());
         this.anySuccess = anySuccess;
         this.healedNanos = healed.toNanos();
+        this.precedesHealing = operation -> operation.startNanos < healedNanos;
         this.boundNanos = bound.toNanos();
     }
 
@@ -101,13 +107,14 @@ public final class Recovery implements Invariant {
 
     @Override
     public boolean isDeferrable() {
-        return true;
+        return !excuses.readsSimulation(allowance.limit);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         AwaitedOperation operation = waits.operationOf(timeNanos, event);
         check(timeNanos);
+        excuses.follow(timeNanos, event);
         if (operation != null) {
             clients.set(node);
             if (timeNanos >= healedNanos) {
@@ -128,21 +135,27 @@ public final class Recovery implements Invariant {
                 anySuccess.record();
             }
         } else if (isOwed && operation.startNanos >= allowance.failuresUntil.toNanos()) {
-            followFailure(operation.client(), (ClientEvent) event);
+            requireExcuse(operation, timeNanos - boundNanos, timeNanos, true, () -> failed(operation, event));
         }
     }
 
-    private void followFailure(int node, ClientEvent completion) {
-        if (allowance.laterFailures != null) {
-            excusedFailures++;
-        } else {
-            throw violation("operation " + completion.operationId()
-                            + " did not succeed though all faults had healed at "
-                            + DurationText.formatNanos(healedNanos) + ": " + completion)
-                    .rule("operation-failed")
-                    .nodes(node)
-                    .operation(completion.operationId());
-        }
+    private void requireExcuse(
+            AwaitedOperation operation,
+            long fromNanos,
+            long nowNanos,
+            boolean hasFailed,
+            Supplier<InvariantViolation> violation) {
+        Overdue.Facts facts = Overdue.Facts.of(new BitSet(), hasFailed);
+        excuses.require(
+                new Overdue(allowance.limit, boundNanos, operation.startNanos, fromNanos, nowNanos, facts, violation));
+    }
+
+    private InvariantViolation failed(AwaitedOperation operation, ProtocolEvent completion) {
+        return violation("operation " + operation.id() + " did not succeed though all faults had healed at "
+                        + DurationText.formatNanos(healedNanos) + ": " + completion)
+                .rule("operation-failed")
+                .nodes(operation.client())
+                .operation(operation.id());
     }
 
     @Override
@@ -154,10 +167,9 @@ public final class Recovery implements Invariant {
     @Override
     public List<Undecided> undecided() {
         String about = "operations invoked after " + DurationText.formatNanos(healedNanos);
-        AwaitedOperation due = waits.due();
-        if (excusedFailures > 0) {
-            return List.of(new Undecided(
-                    NAME, about, excusedFailures, "some did not succeed, but " + allowance.laterFailures));
+        AwaitedOperation due = waits.skipWhile(precedesHealing);
+        if (!excuses.undecided().isEmpty()) {
+            return excuses.undecided();
         } else if (due != null && due.startNanos < endNanos - boundNanos) {
             return List.of(
                     new Undecided(NAME, about, waits.pending(), "a backlog was still draining when the run ended"));
@@ -180,14 +192,14 @@ public final class Recovery implements Invariant {
     }
 
     private void check(long timeNanos) {
-        AwaitedOperation due = waits.due();
-        while (due != null && due.startNanos < healedNanos) {
-            due = waits.skip();
+        AwaitedOperation due = waits.skipWhile(precedesHealing);
+        if (due == null) {
+            return;
         }
-        if (due != null
-                && due.startNanos < timeNanos - boundNanos
-                && !backlog.isDrainingAheadOf(due.startNanos, timeNanos)) {
-            throw late(due);
+        long fromNanos = Math.max(due.startNanos, excusedNanos);
+        if (fromNanos < timeNanos - boundNanos && !backlog.isDrainingAheadOf(due.startNanos, timeNanos)) {
+            requireExcuse(due, fromNanos, timeNanos, false, () -> late(due));
+            excusedNanos = timeNanos;
         }
     }
 

@@ -2,14 +2,21 @@ package dev.lockstep.measure;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.measure.waits.AnySuccess;
 import dev.lockstep.measure.waits.AwaitedOperation;
 import dev.lockstep.measure.waits.ClientStarvation;
 import dev.lockstep.measure.waits.ClientWaits;
+import dev.lockstep.measure.waits.Excuse;
+import dev.lockstep.measure.waits.Excuses;
+import dev.lockstep.measure.waits.Overdue;
+import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -19,7 +26,6 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +51,7 @@ public final class Watchdog implements Invariant {
     private long waitingSinceNanos;
 
     private final Quorum quorum;
+    private final IntUnaryOperator localId;
     private final QuorumConnectivity connectivity;
     private final @Nullable ClientStarvation starvation;
     private final AnySuccess anySuccess;
@@ -60,10 +67,10 @@ public final class Watchdog implements Invariant {
     /** Why the check was waived, or null. */
     private @Nullable String waiver;
 
-    private LongFunction<BitSet> recentlyThrottled = nowNanos -> new BitSet();
+    private final Excuses excuses;
 
-    /** The first stall that a bandwidth fault may have caused. The throttled node may also be irrelevant, so it is no pass. */
-    private @Nullable Undecided throttledStall;
+    /** When a stall was last excused, and the timeout started again. */
+    private long excusedNanos;
 
     /** Creates the check for a protocol that needs no quorum or does not declare its size. */
     public Watchdog(Cluster cluster, Duration timeout) {
@@ -82,7 +89,8 @@ public final class Watchdog implements Invariant {
                 new Quorum(cluster.replicas(), quorum, null),
                 IntUnaryOperator.identity(),
                 null,
-                new AnySuccess());
+                new AnySuccess(),
+                Excuses.WITHOUT_EVIDENCE);
     }
 
     /**
@@ -99,13 +107,16 @@ public final class Watchdog implements Invariant {
             Quorum quorum,
             IntUnaryOperator localId,
             @Nullable ClientStarvation starvation,
-            AnySuccess anySuccess) {
+            AnySuccess anySuccess,
+            Excuses excuses) {
+        this.excuses = excuses;
         this.anySuccess = anySuccess;
         this.starvation = starvation;
         this.cluster = group;
         this.timeoutNanos = timeout.toNanos();
         this.waits = starvation == null ? new ClientWaits() : starvation.waits();
         this.quorum = quorum;
+        this.localId = localId;
 
         this.connectivity = new QuorumConnectivity(group, localId);
     }
@@ -116,12 +127,6 @@ public final class Watchdog implements Invariant {
     @Internal
     public void waive(String reason) {
         waiver = reason;
-    }
-
-    /** Takes bandwidth faults into account. The function maps a time to the nodes that one has delayed within the timeout. */
-    @Internal
-    public void excuseThrottling(LongFunction<BitSet> throttledNodes) {
-        recentlyThrottled = throttledNodes;
     }
 
     /** Reads a group's operations from the metrics, which must receive each event just before this check, on its thread. */
@@ -141,6 +146,7 @@ public final class Watchdog implements Invariant {
             return;
         }
         check(timeNanos);
+        excuses.follow(timeNanos, event);
         AwaitedOperation operation = operationOf(timeNanos, node, event);
         if (starvation != null) {
             starvation.observe(timeNanos, node, event, operation);
@@ -202,14 +208,11 @@ public final class Watchdog implements Invariant {
         if (waiver != null) {
             return List.of();
         }
-        List<Undecided> ofGroup = stallOfGroup();
-        return starvation != null && (ofGroup.isEmpty() || starvation.hasStarved()) ? starvation.undecided() : ofGroup;
+        List<Undecided> first = excuses.undecided().isEmpty() ? stallOfGroup() : excuses.undecided();
+        return starvation != null && first.isEmpty() ? starvation.undecided() : first;
     }
 
     private List<Undecided> stallOfGroup() {
-        if (throttledStall != null) {
-            return List.of(throttledStall);
-        }
         boolean isDown = down.cardinality() == cluster.replicas();
         if (waits.invoked() == 0 && anySuccess.hasOccurred() && (isDown || !isReachable)) {
             String state = isDown ? "all replicas down" : whyUnreachable();
@@ -249,6 +252,9 @@ public final class Watchdog implements Invariant {
     }
 
     private String whyUnreachable() {
+        if (down.cardinality() == cluster.replicas() && quorum.size() <= 1) {
+            return "all replicas were down";
+        }
         String obstacle = connectivity.whyNoQuorum(quorum);
         if (obstacle == null) {
             return "no client could reach a quorum";
@@ -258,8 +264,7 @@ public final class Watchdog implements Invariant {
     }
 
     private void followFault(long timeNanos, FaultEvent event) {
-        boolean needsQuorum = quorum.size() > 1 || quorum.rule() != null || cluster.replicas() == 1;
-        if (!needsQuorum || cluster.clients() == 0) {
+        if (cluster.clients() == 0 || !mayMatter(event.fault())) {
             return;
         }
         applyRule(timeNanos);
@@ -269,6 +274,15 @@ public final class Watchdog implements Invariant {
             connectivity.end(event.fault());
         }
         updateReachability(timeNanos);
+    }
+
+    /** Without a quorum, cuts between replicas do not matter, and following them takes quadratic memory. */
+    private boolean mayMatter(Fault fault) {
+        return quorum.size() > 1
+                || quorum.rule() != null
+                || FaultType.of(fault).category() != FaultType.Category.CUTS
+                || fault.targets().stream()
+                        .anyMatch(target -> !target.isRole() && localId.applyAsInt(target.id()) >= cluster.replicas());
     }
 
     /**
@@ -282,7 +296,7 @@ public final class Watchdog implements Invariant {
     }
 
     private void updateReachability(long timeNanos) {
-        if (isReachable != connectivity.servesAClient(quorum)) {
+        if (isReachable != connectivity.servesAClient(quorum) && excuses.includes(Excuse.NO_QUORUM, TimeLimit.STALL)) {
             isReachable = !isReachable;
             reachabilityChangedNanos = timeNanos;
         }
@@ -290,34 +304,24 @@ public final class Watchdog implements Invariant {
 
     private void check(long timeNanos) {
         long sinceNanos = Math.max(waitingSinceNanos, reachabilityChangedNanos);
-        if (timeNanos - sinceNanos <= timeoutNanos) {
+        long fromNanos = Math.max(sinceNanos, excusedNanos);
+        if (timeNanos - fromNanos <= timeoutNanos) {
             return;
         }
         applyRule(timeNanos);
-        if (waits.pending() > 0 && isReachable && !isExcusedByThrottling(sinceNanos, timeNanos)) {
-            throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + waits.pending()
-                            + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
-                    .rule("stalled")
-                    .nodes(waitingClients());
+        if (waits.pending() > 0 && isReachable) {
+            Overdue.Facts facts = Overdue.Facts.of(down, false);
+            excuses.require(new Overdue(
+                    TimeLimit.STALL, timeoutNanos, sinceNanos, fromNanos, timeNanos, facts, () -> stalled(sinceNanos)));
+            excusedNanos = timeNanos;
         }
     }
 
-    /** Throttling that leaves no quorum explains a stall, as a partition would. Any other leaves it undecided. */
-    private boolean isExcusedByThrottling(long sinceNanos, long timeNanos) {
-        BitSet throttled = recentlyThrottled.apply(timeNanos);
-        if (throttled.isEmpty()) {
-            return false;
-        }
-        BitSet others = throttled.get(0, cluster.replicas());
-        others.flip(0, cluster.replicas());
-        if (throttledStall == null && quorum.existsIn(others)) {
-            throttledStall = new Undecided(
-                    NAME,
-                    "the period since " + DurationText.formatNanos(sinceNanos),
-                    waits.pending(),
-                    "a stall exceeded the watchdog timeout while a bandwidth limit was busy");
-        }
-        return true;
+    private InvariantViolation stalled(long sinceNanos) {
+        return violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + waits.pending()
+                        + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
+                .rule("stalled")
+                .nodes(waitingClients());
     }
 
     private int[] waitingClients() {

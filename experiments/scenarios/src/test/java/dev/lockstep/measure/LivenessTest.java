@@ -13,6 +13,8 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.measure.waits.AnySuccess;
 import dev.lockstep.measure.waits.Backlog;
+import dev.lockstep.measure.waits.Excuses;
+import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation.Get;
@@ -50,8 +52,9 @@ class LivenessTest {
             Recovery check = new Recovery(
                     Duration.ZERO,
                     Duration.ofSeconds(2),
-                    new Recovery.Allowance(order, Duration.ZERO, null),
-                    new AnySuccess());
+                    new Recovery.Allowance(TimeLimit.DERIVED_RECOVERY, order, Duration.ZERO),
+                    new AnySuccess(),
+                    Excuses.WITHOUT_EVIDENCE);
             for (int id = 0; id < 4; id++) {
                 check.observe(id, 3, invoked(id));
             }

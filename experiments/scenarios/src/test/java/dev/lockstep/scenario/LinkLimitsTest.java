@@ -160,6 +160,6 @@ class LinkLimitsTest {
     duration: 40s
     """), 1);
 
-        assertThat(result.undecided().toString()).contains("while a bandwidth limit was busy");
+        assertThat(result.undecided().toString()).contains("but a bandwidth limit was busy");
     }
 }

@@ -11,12 +11,17 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.OperationKind;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +39,13 @@ public final class ClientStarvation {
 
     private static final String REMEDY = " (set checks.watchdog to a longer one, or to null for none)";
 
-    /** A wait that exceeded its limit. */
-    private record Starvation(
-            int client, long fromNanos, long nanos, boolean rulesOutOverload, BitSet faulty, String detail) {}
+    /** The wait that is the hardest to excuse comes last, and among those the longest. */
+    private static final Comparator<Overdue> SEVERITY = Comparator.comparing(
+                    (Overdue wait) -> wait.facts().rulesOutOverload())
+            .thenComparingLong(Overdue::nanos);
 
     private final Cluster cluster;
-    private final GroupNodes nodes;
+    private final Excuses excuses;
     private final ProgressLimits limits;
     private final StablePeriod period;
     private final RejectedKinds rejectedKinds;
@@ -55,18 +61,21 @@ public final class ClientStarvation {
      */
     private int implausibleLosses;
 
-    private @Nullable Starvation worst;
+    /** A wait of one row in one period. Its parts with and without competitors have different excuses. */
+    private record Episode(Wait row, long sinceNanos, long owedNanos, boolean hasCompetitors) {}
+
+    private final Map<Episode, Overdue> overdue = new LinkedHashMap<>();
     private @Nullable Undecided undecided;
 
     /** Creates the check for one group in one run. */
-    public ClientStarvation(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits) {
+    public ClientStarvation(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits, Excuses excuses) {
         this.cluster = nodes.group();
-        this.nodes = nodes;
+        this.excuses = excuses;
         this.limits = limits;
-        this.period = new StablePeriod(nodes, guarantees, limits);
+        this.period = new StablePeriod(nodes, guarantees, limits, excuses);
         this.rejectedKinds = new RejectedKinds(limits, period);
         Set<OperationKind> ignored = EnumSet.allOf(OperationKind.class);
-        ignored.removeIf(kind -> !Boolean.FALSE.equals(limits.supports(kind)));
+        ignored.removeIf(kind -> !Boolean.FALSE.equals(limits.supports(kind)) || !period.has(Excuse.UNSUPPORTED_KIND));
         this.waits = new ClientWaits(cluster.replicas(), cluster.clients(), true, ignored);
         updateWhatIsOwed();
     }
@@ -107,9 +116,7 @@ public final class ClientStarvation {
             return;
         }
         boolean isSuccess = event instanceof ClientEvent.Succeeded;
-        if (!isSuccess) {
-            limits.sampleLoad();
-        }
+
         examine(waits.of(operation.client, null), timeNanos, isSuccess);
         if (kind != null) {
             examine(waits.of(operation.client, kind), timeNanos, isSuccess);
@@ -129,7 +136,7 @@ public final class ClientStarvation {
     private void assessIfDue(long nowNanos) {
         if (period.isDueForAssessment(nowNanos)) {
             period.assess(waits.ofClients.stream()
-                    .mapToLong(operations -> operations.sinceNanos)
+                    .mapToLong(wait -> wait.sinceNanos)
                     .min()
                     .orElse(NEVER));
             updateWhatIsOwed();
@@ -140,9 +147,9 @@ public final class ClientStarvation {
         if (period.owedNanos() == NEVER) {
             return;
         }
-        for (Wait operations : waits.ofClients) {
-            examine(operations, nowNanos);
-            operations.excuse();
+        for (Wait wait : waits.ofClients) {
+            examine(wait, nowNanos);
+            wait.excuse();
         }
     }
 
@@ -151,6 +158,9 @@ public final class ClientStarvation {
      * more if most replicas are.
      */
     private int implausibleLosses() {
+        if (!period.has(Excuse.BAD_LUCK)) {
+            return 1;
+        }
         double healthy = 1 - period.faultyReplicas().cardinality() / (double) cluster.replicas();
         double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? Math.min(0.5, healthy) : 1);
         return loss >= 1
@@ -158,79 +168,82 @@ public final class ClientStarvation {
                 : (int) Math.max(1, Math.ceil(StrictMath.log(NEGLIGIBLE) / StrictMath.log(loss)));
     }
 
-    private void examine(Wait operations, long nowNanos) {
-        if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || nowNanos - period.owedNanos() <= MIN_LIMIT_NANOS) {
+    private void examine(Wait wait, long nowNanos) {
+        if (nowNanos - wait.sinceNanos <= MIN_LIMIT_NANOS || nowNanos - period.owedNanos() <= MIN_LIMIT_NANOS) {
             return;
         }
-        long fromNanos = operations.backlogSinceNanos;
-        long untilNanos = nowNanos;
-        if (isBlocked(operations) && period.survivesLostRequests()) {
-            fromNanos = Math.max(operations.sinceNanos, period.owedNanos());
-        } else if (operations.owedFailures >= Math.max(implausibleLosses, operations.minFailures())) {
-            fromNanos = operations.firstOwedNanos;
-            untilNanos = operations.backlogSinceNanos == NEVER ? operations.lastFailureNanos : nowNanos;
-        }
-        long nanos = untilNanos - fromNanos;
-        boolean wereOthersServed = waits.wereOthersServed(operations);
-        // writes can overload a disk while reads are served
-        boolean rulesOutOverload =
-                wereOthersServed && (operations.kind == null || operations.kind == OperationKind.GET);
-        if (nanos > MIN_LIMIT_NANOS
-                && isWorse(nanos, rulesOutOverload)
-                && nanos > period.limit(wereOthersServed).toNanos()
-                && period.owesProgressTo(operations.client)
-                && !isUnsupported(operations.kind)) {
-            String detail = describe(operations, untilNanos) + ", although " + period.describe()
-                    + (fromNanos > operations.sinceNanos ? " from " + DurationText.formatNanos(fromNanos) + " on" : "")
-                    + "; the limit is " + DurationText.format(period.limit(wereOthersServed));
-            if (mayBeShed(operations, untilNanos)) {
-                undecided = undecidedSince(fromNanos, 0, detail + ", but replicas shed load while they served others");
-            } else {
-                worst = new Starvation(
-                        operations.client, fromNanos, nanos, rulesOutOverload, period.faultyReplicas(), detail);
-            }
+        int required = Math.max(implausibleLosses, wait.minFailures());
+        if (isBlocked(wait) && (period.survivesLostRequests() || !period.has(Excuse.BAD_LUCK))) {
+            addIfOverdue(wait, Math.max(wait.sinceNanos, period.owedNanos()), nowNanos, 0);
+        } else if (wait.owedFailures >= required) {
+            addIfOverdue(
+                    wait,
+                    wait.firstOwedNanos,
+                    wait.backlogSinceNanos == NEVER ? wait.lastFailureNanos : nowNanos,
+                    required);
+        } else {
+            addIfOverdue(wait, wait.backlogSinceNanos, nowNanos, 0);
         }
     }
 
-    /** Returns whether operations may have lost the competition for admission. Reads need not take part in it. */
-    private boolean mayBeShed(Wait operations, long untilNanos) {
-        long servedNanos = operations.kind == null || operations.kind == OperationKind.GET
-                ? waits.all.lastSuccessNanos
-                : waits.writes.lastSuccessNanos;
-        return limits.shedsLoad() && untilNanos - servedNanos < limits.limit().toNanos();
+    /** Adds an interval of a wait. {@code failures} is the number of them that makes it a violation, or 0 if pending operations do. */
+    private void addIfOverdue(Wait wait, long fromNanos, long untilNanos, int failures) {
+        long nanos = untilNanos - fromNanos;
+        boolean wereOthersServed = waits.wereOthersServed(wait);
+        Duration limit = nanos <= MIN_LIMIT_NANOS ? ProgressLimits.MIN_LIMIT : period.limit(wereOthersServed);
+        if (nanos <= limit.toNanos() || !period.owesProgressTo(wait.client) || isUnsupported(wait.kind)) {
+            return;
+        }
+        // reads need not compete for admission, and are served while writes overload a disk
+        boolean isWrite = wait.kind != null && wait.kind != OperationKind.GET;
+        boolean hasCompetitors = untilNanos - (isWrite ? waits.writes : waits.all).lastSuccessNanos
+                < limits.limit().toNanos();
+        long gapNanos = failures == 0 ? 0 : nanos / wait.owedFailures;
+        double activity = Math.min(1, limits.suspicious().toNanos() / 2.0 / Math.max(1, gapNanos));
+        Overdue.Facts facts = new Overdue.Facts(
+                wait.client,
+                period.faultyReplicas(),
+                activity,
+                failures > 0,
+                hasCompetitors,
+                wereOthersServed && !isWrite);
+        String detail = describe(wait, untilNanos) + ", although " + period.describe()
+                + (fromNanos > wait.sinceNanos ? " from " + DurationText.formatNanos(fromNanos) + " on" : "")
+                + "; the limit is " + DurationText.format(limit);
+        Supplier<InvariantViolation> violation = () -> new InvariantViolation(Watchdog.NAME, detail)
+                .rule("client-starved")
+                .nodes(wait.client)
+                .occurredAt(untilNanos);
+        long limitNanos = Math.max(limit.toNanos(), failures * gapNanos);
+        overdue.merge(
+                new Episode(wait, wait.sinceNanos, period.owedNanos(), hasCompetitors),
+                new Overdue(TimeLimit.STARVATION, limitNanos, fromNanos, fromNanos, untilNanos, facts, violation),
+                BinaryOperator.maxBy(SEVERITY));
     }
 
     /**
      * Marks the check undecided if a wait far exceeds the total duration of the faults in it. With frequent faults no
      * single period is long enough for a verdict, but such a wait must not pass.
      */
-    private void examineAcrossFaults(Wait operations, long nowNanos) {
-        if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || undecided != null) {
+    private void examineAcrossFaults(Wait wait, long nowNanos) {
+        if (nowNanos - wait.sinceNanos <= MIN_LIMIT_NANOS || undecided != null) {
             return;
         }
-        long faultyNanos = period.faultyNanos(nowNanos) - period.faultyNanos(operations.sinceNanos);
-        long unexplainedNanos = nowNanos - operations.sinceNanos - 2 * faultyNanos;
+        long faultyNanos = period.faultyNanos(nowNanos) - period.faultyNanos(wait.sinceNanos);
+        long unexplainedNanos = nowNanos - wait.sinceNanos - 2 * faultyNanos;
         if (faultyNanos > 0
-                && operations.invoked >= Math.max(implausibleLosses, Wait.MIN_FAILURES_OF_KIND)
-                && waits.wereOthersServed(operations)
+                && wait.invoked >= Math.max(implausibleLosses, Wait.MIN_FAILURES_OF_KIND)
+                && waits.wereOthersServed(wait)
                 && unexplainedNanos > limits.limit().toNanos()) {
-            String reason = describe(operations, nowNanos) + ", with faults in effect for only "
+            String reason = describe(wait, nowNanos) + ", with faults in effect for only "
                     + DurationText.formatNanos(faultyNanos) + " of that time";
-            undecided = undecidedSince(operations.sinceNanos, 0, reason);
+            undecided = undecidedSince(wait.sinceNanos, 0, reason);
         }
     }
 
     /** Returns whether the pending operations block the client from invoking others. */
-    private boolean isBlocked(Wait operations) {
-        return limits.isClosedLoop()
-                && operations.kind == null
-                && operations.pending > 0
-                && operations.pending == operations.invoked;
-    }
-
-    /** Ranks starvations: one that overload cannot explain takes precedence, then the longer one. */
-    private boolean isWorse(long nanos, boolean rulesOutOverload) {
-        return worst == null || (rulesOutOverload == worst.rulesOutOverload ? nanos > worst.nanos : rulesOutOverload);
+    private boolean isBlocked(Wait wait) {
+        return limits.isClosedLoop() && wait.kind == null && wait.pending > 0 && wait.pending == wait.invoked;
     }
 
     /**
@@ -238,19 +251,11 @@ public final class ClientStarvation {
      * reject all of one kind.
      */
     private boolean isUnsupported(@Nullable OperationKind kind) {
-        return kind != null && limits.supports(kind) == null && rejected.contains(kind) && !succeeded.contains(kind);
-    }
-
-    /**
-     * Ends the last period, and returns the interval about which {@link #finish} consults
-     * {@link ProgressLimits#overload}, if any. Repeated calls return the same interval.
-     */
-    public Optional<UnservedInterval> conclude(long endNanos) {
-        assessIfDue(endNanos);
-        endPeriod(endNanos);
-        return Optional.ofNullable(worst)
-                .filter(wait -> !wait.rulesOutOverload)
-                .map(wait -> new UnservedInterval(nodes, wait.fromNanos, wait.fromNanos + wait.nanos));
+        return kind != null
+                && limits.supports(kind) == null
+                && rejected.contains(kind)
+                && !succeeded.contains(kind)
+                && period.has(Excuse.UNSUPPORTED_KIND);
     }
 
     /**
@@ -259,29 +264,18 @@ public final class ClientStarvation {
      * @throws InvariantViolation if a client was starved
      */
     public void finish(long endNanos) {
-        Optional<UnservedInterval> interval = conclude(endNanos);
-        Starvation starvation = worst;
-        if (starvation == null) {
-            requireNoRejectedKind();
-            undecided = suspicion(endNanos)
-                    .or(rejectedKinds::suspicion)
-                    .or(this::clientWithoutWrites)
-                    .orElse(undecided);
-            return;
+        assessIfDue(endNanos);
+        endPeriod(endNanos);
+        try {
+            overdue.values().stream().sorted(SEVERITY.reversed()).forEach(wait -> wait.requireThroughout(excuses));
+            rejectedKinds.requireExcuses(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), excuses, endNanos);
+        } catch (InvariantViolation violation) {
+            throw violation.withDetail(violation.detail() + REMEDY);
         }
-        String overload = interval.isEmpty() ? null : limits.overload(interval.get(), starvation.faulty, endNanos);
-        if (overload == null) {
-            throw new InvariantViolation(Watchdog.NAME, starvation.detail + REMEDY)
-                    .rule("client-starved")
-                    .nodes(starvation.client)
-                    .occurredAt(starvation.fromNanos + starvation.nanos);
-        }
-        requireNoRejectedKind();
-        undecided = undecidedSince(starvation.fromNanos, 0, starvation.detail + ", but " + overload);
-    }
-
-    private void requireNoRejectedKind() {
-        rejectedKinds.requireNone(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), REMEDY);
+        undecided = suspicion(endNanos)
+                .or(rejectedKinds::suspicion)
+                .or(this::clientWithoutWrites)
+                .orElse(undecided);
     }
 
     /**
@@ -291,8 +285,10 @@ public final class ClientStarvation {
      * @param willHeal whether a fault of this run will end in the longer one
      */
     public boolean hasOpenWait(long beforeNanos, long endNanos, boolean willHeal) {
+        boolean endsExcused =
+                overdue.keySet().stream().anyMatch(episode -> episode.sinceNanos == episode.row.sinceNanos);
         return rejectedKinds.isRejecting()
-                || (worst == null
+                || (!endsExcused
                         && waits.ofClients.stream()
                                 .filter(wait -> wait.sinceNanos < beforeNanos
                                         && !exempt.get(wait.client)
@@ -309,10 +305,9 @@ public final class ClientStarvation {
      */
     private Optional<Undecided> suspicion(long endNanos) {
         return waits.ofClients.stream()
-                .filter(operations -> isSuspicious(operations, endNanos))
-                .min(Comparator.comparingLong(operations -> operations.sinceNanos))
-                .map(operations -> undecidedSince(
-                        operations.sinceNanos, operations.pending, operations.symptom() + " before the run ended"));
+                .filter(wait -> isSuspicious(wait, endNanos))
+                .min(Comparator.comparingLong(wait -> wait.sinceNanos))
+                .map(wait -> undecidedSince(wait.sinceNanos, wait.pending, wait.symptom() + " before the run ended"));
     }
 
     /** Returns an undecided verdict if all writes of a client have failed, though too few of any one kind. */
@@ -331,20 +326,15 @@ public final class ClientStarvation {
                 .findFirst();
     }
 
-    private boolean isSuspicious(Wait operations, long endNanos) {
-        boolean isConclusive = operations.invoked >= operations.minFailures()
-                || isBlocked(operations)
-                || (operations.kind == null && operations.invoked > 0 && operations.succeeded() == 0);
-        long nanos = (operations.pending > 0 ? endNanos : operations.lastFailureNanos) - operations.sinceNanos;
+    private boolean isSuspicious(Wait wait, long endNanos) {
+        boolean isConclusive = wait.invoked >= wait.minFailures()
+                || isBlocked(wait)
+                || (wait.kind == null && wait.invoked > 0 && wait.succeeded() == 0);
+        long nanos = (wait.pending > 0 ? endNanos : wait.lastFailureNanos) - wait.sinceNanos;
         return isConclusive
-                && !exempt.get(operations.client)
-                && !isUnsupported(operations.kind)
+                && !exempt.get(wait.client)
+                && !isUnsupported(wait.kind)
                 && (nanos > endNanos / 2 || nanos > limits.suspicious().toNanos());
-    }
-
-    /** Returns whether any wait has exceeded its limit. */
-    public boolean hasStarved() {
-        return worst != null;
     }
 
     /** Returns the undecided verdicts. Valid after {@link #finish}. */
@@ -357,10 +347,10 @@ public final class ClientStarvation {
                 Watchdog.NAME, "the period since " + DurationText.formatNanos(sinceNanos), operations, reason);
     }
 
-    private static String describe(Wait operations, long untilNanos) {
-        return operations.symptom() + " from " + DurationText.formatNanos(operations.sinceNanos) + " to "
-                + DurationText.formatNanos(untilNanos) + " (" + (operations.invoked - operations.pending)
+    private static String describe(Wait wait, long untilNanos) {
+        return wait.symptom() + " from " + DurationText.formatNanos(wait.sinceNanos) + " to "
+                + DurationText.formatNanos(untilNanos) + " (" + (wait.invoked - wait.pending)
                 + " failed or timed out, "
-                + operations.pending + " pending)";
+                + wait.pending + " pending)";
     }
 }

@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -223,14 +224,11 @@ public final class ClientWaits {
         return Stream.iterate(oldest, Objects::nonNull, operation -> operation.newer);
     }
 
-    /** Returns the oldest pending operation that has not been skipped. Its deadline is the next one. */
-    public @Nullable AwaitedOperation due() {
-        return due;
-    }
-
-    /** Skips the operation that is due, and returns the next one. */
-    public @Nullable AwaitedOperation skip() {
-        due = Objects.requireNonNull(due).newer;
+    /** Returns the oldest pending operation that neither this call nor an earlier one skips. Its deadline is the next one. */
+    public @Nullable AwaitedOperation skipWhile(Predicate<AwaitedOperation> isSkipped) {
+        while (due != null && isSkipped.test(due)) {
+            due = due.newer;
+        }
         return due;
     }
 

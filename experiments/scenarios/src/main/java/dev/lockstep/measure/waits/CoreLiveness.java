@@ -44,6 +44,8 @@ public final class CoreLiveness implements Invariant {
      */
     public record Demand(Duration from, Duration settled, Duration limit, boolean isOptional, Backlog.Order backlog) {}
 
+    private record Missed(long sinceNanos, boolean hasFailed, InvariantViolation violation) {}
+
     private final Cluster group;
     private final boolean isOptional;
     private final LivenessGuarantees guarantees;
@@ -51,6 +53,7 @@ public final class CoreLiveness implements Invariant {
     private final LastingFaults faults;
     private final ClientWaits waits;
     private final Backlog backlog;
+    private final Excuses excuses;
     private final long[] positions;
 
     /** For each replica, the time since which it has lagged without advancing. */
@@ -63,6 +66,9 @@ public final class CoreLiveness implements Invariant {
     /** The time since which progress has been continuously required. */
     private long owedNanos;
 
+    /** When a missed deadline was last excused, and the limit started again. */
+    private long excusedNanos;
+
     private boolean hasBegun;
     private boolean wasAdministered;
     private long nextSampleNanos;
@@ -74,7 +80,9 @@ public final class CoreLiveness implements Invariant {
      *
      * @param idInRun maps a group-local node id to the run-wide id that faults use
      */
-    public CoreLiveness(Cluster group, IntUnaryOperator idInRun, LivenessGuarantees guarantees, Demand demand) {
+    public CoreLiveness(
+            Cluster group, IntUnaryOperator idInRun, LivenessGuarantees guarantees, Demand demand, Excuses excuses) {
+        this.excuses = excuses;
         this.group = group;
         this.guarantees = guarantees;
         limitNanos = demand.limit.toNanos();
@@ -104,6 +112,7 @@ public final class CoreLiveness implements Invariant {
         if (timeNanos >= nextSampleNanos) {
             sample(timeNanos);
         }
+        excuses.follow(timeNanos, event);
         guarantees.follow(timeNanos, node, event);
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         haveFaultsChanged |= faults.follow(timeNanos, node, event);
@@ -135,7 +144,9 @@ public final class CoreLiveness implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        if (obstacle != null) {
+        if (!excuses.undecided().isEmpty()) {
+            return excuses.undecided();
+        } else if (obstacle != null) {
             return isOptional
                     ? List.of()
                     : List.of(new Undecided(NAME, "the end of the run", 0, "no progress is owed: " + obstacle));
@@ -151,9 +162,9 @@ public final class CoreLiveness implements Invariant {
      * count as progress.
      */
     private @Nullable String openQuestion() {
-        InvariantViolation suspicion = overdue(endNanos, limitNanos / 2, false);
+        Missed suspicion = overdue(endNanos, limitNanos / 2, false);
         if (suspicion != null) {
-            return "the run ended before a deadline: " + suspicion.detail();
+            return "the run ended before a deadline: " + suspicion.violation.detail();
         }
         BitSet waiting = new BitSet();
         waits.operations().filter(this::isOwed).forEach(operation -> waiting.set(operation.client));
@@ -187,11 +198,27 @@ public final class CoreLiveness implements Invariant {
         }
         nextSampleNanos = nowNanos + 1 + limitNanos / SAMPLES_PER_LIMIT;
         followPositions(nowNanos);
-        InvariantViolation violation = overdue(nowNanos, limitNanos, true);
-        if (violation != null) {
-            throw violation.withDetail(violation.detail() + ", although " + describeCore() + " has been healthy since "
-                    + time(owedNanos) + "; checks.liveness.within is " + time(limitNanos));
+        Missed missed = nowNanos - excusedNanos > limitNanos ? overdue(nowNanos, limitNanos, true) : null;
+        if (missed != null) {
+            requireExcuse(missed, nowNanos);
         }
+    }
+
+    private void requireExcuse(Missed missed, long nowNanos) {
+        InvariantViolation violation = missed.violation.withDetail(
+                missed.violation.detail() + ", although the core " + core.replicas() + " has been healthy since "
+                        + time(owedNanos) + "; checks.liveness.within is " + time(limitNanos));
+        long sinceNanos = Math.max(missed.sinceNanos, owedNanos);
+        excuses.require(new Overdue(
+                isOptional ? TimeLimit.OPTIONAL_LIVENESS : TimeLimit.FIXED_DEADLINE,
+                limitNanos,
+                sinceNanos,
+                Math.max(sinceNanos, excusedNanos),
+                nowNanos,
+                Overdue.Facts.of(core.others(), missed.hasFailed),
+                () -> violation));
+        excusedNanos = nowNanos;
+        waits.ofClients.forEach(Wait::excuse);
     }
 
     private void followPositions(long nowNanos) {
@@ -222,19 +249,17 @@ public final class CoreLiveness implements Invariant {
                         || waits.of(operation.client, null).lastSuccessNanos < owedNanos);
     }
 
-    private @Nullable InvariantViolation overdue(long nowNanos, long allowedNanos, boolean excusesBacklog) {
-        AwaitedOperation due = waits.due();
-        while (due != null && !isOwed(due)) {
-            due = waits.skip();
-        }
+    private @Nullable Missed overdue(long nowNanos, long allowedNanos, boolean excusesBacklog) {
+        AwaitedOperation due = waits.skipWhile(operation -> !isOwed(operation));
         if (due != null
                 && nowNanos - Math.max(due.startNanos, owedNanos) > allowedNanos
                 && !(excusesBacklog && backlog.isDrainingAheadOf(due.startNanos, nowNanos))) {
-            return violation("client " + due.client + " has waited for operation " + due.id() + ", a "
-                            + (due.isReadOnly ? "read" : "write") + ", since " + time(due.startNanos))
+            InvariantViolation violation = violation("client " + due.client + " has waited for operation " + due.id()
+                            + ", a " + (due.isReadOnly ? "read" : "write") + ", since " + time(due.startNanos))
                     .rule("operation-overdue")
                     .nodes(due.client)
                     .operation(due.id());
+            return new Missed(due.startNanos, false, violation);
         }
         for (Wait wait : waits.ofClients) {
             if (wait.failures >= wait.minFailures()
@@ -242,22 +267,29 @@ public final class CoreLiveness implements Invariant {
                     && core.clients().get(wait.client)) {
                 String operations =
                         wait.kind == null ? "operations" : wait.kind == OperationKind.GET ? "reads" : "writes";
-                return violation("client " + wait.client + " has had " + wait.failures + " " + operations
-                                + " fail and none succeed since " + time(wait.firstFailureNanos))
+                InvariantViolation violation = violation("client " + wait.client + " has had " + wait.failures + " "
+                                + operations + " fail and none succeed since " + time(wait.firstFailureNanos))
                         .rule("client-starved")
                         .nodes(wait.client)
                         .operation(wait.lastFailedId);
+                return new Missed(wait.firstFailureNanos, true, violation);
             }
         }
+        return laggingReplica(nowNanos, allowedNanos);
+    }
+
+    private @Nullable Missed laggingReplica(long nowNanos, long allowedNanos) {
         LivenessRule rule = guarantees.rule();
         for (int replica = 0; rule != null && replica < positions.length; replica++) {
             if (nowNanos - stuckNanos[replica] > allowedNanos) {
-                return violation("the " + rule.positionName() + " of replica " + replica + " has stayed at "
-                                + positions[replica] + " since " + time(stuckNanos[replica])
-                                + " while others have reached " + front())
+                InvariantViolation violation = violation(
+                                "the " + rule.positionName() + " of replica " + replica + " has stayed at "
+                                        + positions[replica] + " since " + time(stuckNanos[replica])
+                                        + " while others have reached " + front())
                         .rule("replica-lags")
                         .nodes(replica)
                         .index(positions[replica], front());
+                return new Missed(stuckNanos[replica], false, violation);
             }
         }
         return null;
@@ -265,10 +297,6 @@ public final class CoreLiveness implements Invariant {
 
     private long front() {
         return Arrays.stream(positions).max().orElseThrow();
-    }
-
-    private String describeCore() {
-        return "the core " + core.replicas();
     }
 
     private static String time(long nanos) {

@@ -40,6 +40,13 @@ final class GroupHealth {
             return (BitSet) replicas.clone();
         }
 
+        /** Returns the replicas outside the core. */
+        BitSet others() {
+            BitSet others = members();
+            others.flip(0, faults.size());
+            return others;
+        }
+
         @Override
         public boolean suffers(int replica, PermanentFault fault) {
             return faults.get(replica).contains(fault);

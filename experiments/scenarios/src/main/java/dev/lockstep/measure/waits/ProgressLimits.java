@@ -2,7 +2,6 @@ package dev.lockstep.measure.waits;
 
 import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
-import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +30,6 @@ public interface ProgressLimits {
     /** Returns how long a group may reject a kind of operation that it never serves. */
     Duration rejectionLimit();
 
-    /** Called at each failed operation, so that {@link #overload} can tell how busy the nodes were meanwhile. */
-    void sampleLoad();
-
     /**
      * Returns when links, disks and CPUs have recovered from the faults that end by {@code time}. The result is never
      * before {@code time}.
@@ -46,23 +42,10 @@ public interface ProgressLimits {
     /** Returns whether a client invokes its next operation only after an earlier one has completed. */
     boolean isClosedLoop();
 
-    /** Returns whether the protocol's guarantees still hold after administrative actions. */
-    boolean survivesAdministration();
-
-    /** Returns whether replicas reject excess requests, without being fair to clients. */
-    boolean shedsLoad();
-
     /**
      * Returns whether operations of this kind must be served, or null if the protocol does not declare it and may
      * reject them.
      */
     @Nullable
     Boolean supports(OperationKind kind);
-
-    /**
-     * Returns how overload of the non-faulty nodes may explain a wait, or null if it cannot. Called at the end of the
-     * run.
-     */
-    @Nullable
-    String overload(UnservedInterval interval, BitSet faulty, long endNanos);
 }

@@ -111,16 +111,19 @@ final class RejectedKinds {
         return unserved.values().stream().anyMatch(attempts -> attempts.lastNanos != NEVER);
     }
 
-    /** Throws if a kind was rejected at least this often, and for longer than its limit. */
-    void requireNone(int minRejections, String remedy) {
+    /** Requires an excuse for each kind that was rejected at least this often, and for longer than its limit. */
+    void requireExcuses(int minRejections, Excuses excuses, long endNanos) {
         unserved.forEach((kind, attempts) -> {
             if (attempts.rejections >= minRejections
                     && attempts.spanNanos > limits.rejectionLimit().toNanos()) {
                 String limit = "; they were rejected for " + DurationText.formatNanos(attempts.spanNanos)
                         + ", and the limit is " + DurationText.format(limits.rejectionLimit());
-                throw new InvariantViolation(Watchdog.NAME, describe(kind, attempts) + limit + remedy)
+                InvariantViolation violation = new InvariantViolation(Watchdog.NAME, describe(kind, attempts) + limit)
                         .rule("never-served")
                         .nodes(attempts.lastClient);
+                Overdue.Facts facts = new Overdue.Facts(-1, period.faultyReplicas(), 1, true, false, true);
+                excuses.require(
+                        new Overdue(TimeLimit.STARVATION, attempts.spanNanos, 0, 0, endNanos, facts, () -> violation));
             }
         });
     }

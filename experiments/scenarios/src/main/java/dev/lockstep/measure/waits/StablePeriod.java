@@ -34,6 +34,7 @@ final class StablePeriod {
     private final GroupNodes nodes;
     private final LivenessGuarantees guarantees;
     private final ProgressLimits limits;
+    private final Excuses excuses;
     private final LastingFaults faults;
 
     private long beganNanos;
@@ -59,7 +60,8 @@ final class StablePeriod {
     private boolean wasAdministered;
     private boolean isBeyondFaultModel;
 
-    StablePeriod(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits) {
+    StablePeriod(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits, Excuses excuses) {
+        this.excuses = excuses;
         this.nodes = nodes;
         this.guarantees = guarantees;
         this.limits = limits;
@@ -104,7 +106,6 @@ final class StablePeriod {
         history.put(timeNanos, new FaultyTime(faultyNanos, !faults.isEmpty()));
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
-                || (wasAdministered && !limits.survivesAdministration())
                 || (event instanceof NodeLifecycle.Compromised && nodes.group().isClient(node));
         hasChanged = true;
         beganNanos = timeNanos;
@@ -129,14 +130,23 @@ final class StablePeriod {
      */
     void assess(long unservedSinceNanos) {
         assessAtNanos = NEVER;
-        if (isBeyondFaultModel || (!faults.isEmpty() && guarantees.tolerated().isEmpty())) {
+        boolean isFaulty = !faults.isEmpty() && has(Excuse.FAULT);
+        if ((isBeyondFaultModel && has(Excuse.BEYOND_FAULT_MODEL))
+                || (isFaulty && guarantees.tolerated().isEmpty())) {
             return;
         }
-        core = faults.isEmpty() && !wasAdministered ? null : faults.health().core();
+        core = isFaulty || wasAdministered ? faults.health().core() : null;
         if (isCoreOwingProgress()) {
             long backoffNanos = Math.min(faultyNanos, Math.max(0, beganNanos - unservedSinceNanos));
-            owedNanos = limits.settledAfter(Duration.ofNanos(beganNanos)).toNanos() + backoffNanos;
+            owedNanos = has(Excuse.RECOVERY)
+                    ? limits.settledAfter(Duration.ofNanos(beganNanos)).toNanos() + backoffNanos
+                    : beganNanos;
         }
+    }
+
+    /** Returns whether an excuse applies to starvation. */
+    boolean has(Excuse excuse) {
+        return excuses.includes(excuse, TimeLimit.STARVATION);
     }
 
     private boolean isCoreOwingProgress() {
@@ -159,7 +169,7 @@ final class StablePeriod {
      */
     Duration limit(boolean areOthersServed) {
         boolean mayBeRecovering = hasChanged && (!areOthersServed || (core != null && core.byzantine() > 0));
-        return mayBeRecovering
+        return mayBeRecovering && has(Excuse.RECOVERY)
                 ? Comparators.max(limits.limit(), limits.recoveryBound(Duration.ofNanos(beganNanos)))
                 : limits.limit();
     }
@@ -185,12 +195,7 @@ final class StablePeriod {
 
     /** Returns the replicas outside the healthy quorum. */
     BitSet faultyReplicas() {
-        BitSet faulty = new BitSet();
-        if (core != null) {
-            faulty.set(0, nodes.group().replicas());
-            faulty.andNot(core.replicas());
-        }
-        return faulty;
+        return core == null ? new BitSet() : core.others();
     }
 
     /** Returns whether a client must be served in this period, or the period has yet to be assessed. */

@@ -109,7 +109,7 @@ public final class Environment {
     }
 
     /** Returns the time that a replica takes to handle one message and sync, if no other uses its machine. */
-    double unsharedWorkNanos() {
+    public double unsharedWorkNanos() {
         return broadcastNanos() + slowSyncNanos + writeNanos();
     }
 

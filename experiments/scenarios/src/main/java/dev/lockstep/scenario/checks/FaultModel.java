@@ -154,7 +154,7 @@ public final class FaultModel {
     }
 
     /** Returns whether the offered load never exceeds what the cluster sustains without batching. */
-    boolean isWithinCapacity() {
+    public boolean isWithinCapacity() {
         // if keys decide the group, one group may get all operations
         int groups = scenario.routesByKey() ? 1 : scenario.groups();
         return peakRate(scenario.workload()) <= groups * environment.capacity();

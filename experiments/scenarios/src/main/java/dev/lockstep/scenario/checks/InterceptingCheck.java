@@ -25,15 +25,6 @@ abstract class InterceptingCheck implements Invariant {
      */
     abstract Undecided intercept(InvariantViolation violation, long nowNanos);
 
-    /** Returns whether the check still runs after an intercepted violation. */
-    boolean continues() {
-        return false;
-    }
-
-    final boolean isDowngraded() {
-        return downgraded != null;
-    }
-
     @Override
     public String name() {
         return check.name();
@@ -52,7 +43,7 @@ abstract class InterceptingCheck implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         try {
-            if (downgraded == null || continues()) {
+            if (downgraded == null) {
                 check.observe(timeNanos, node, event);
             }
         } catch (InvariantViolation violation) {
@@ -63,7 +54,7 @@ abstract class InterceptingCheck implements Invariant {
     @Override
     public void finish(long endNanos) {
         try {
-            if (downgraded == null || continues()) {
+            if (downgraded == null) {
                 check.finish(endNanos);
             }
         } catch (InvariantViolation violation) {

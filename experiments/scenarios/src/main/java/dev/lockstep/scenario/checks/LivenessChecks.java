@@ -8,7 +8,10 @@ import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.measure.waits.AnySuccess;
+import dev.lockstep.measure.waits.Backlog;
 import dev.lockstep.measure.waits.CoreLiveness;
+import dev.lockstep.measure.waits.Excuse;
+import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
@@ -18,15 +21,17 @@ import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import dev.lockstep.scenario.liveness.RunExcuses;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The checks of one run that require progress or timely messages, so that overload or a crashed node can excuse them. */
@@ -40,23 +45,26 @@ final class LivenessChecks {
     /** Far above the delay of the default network, CPU and disk. */
     private static final Duration DEFAULT_ENVIRONMENT_HOP = Duration.ofMillis(10);
 
+    /** The number of timeouts after the start or the last fault in which a client may give up, for example during an election. */
+    private static final int GRACE_TIMEOUTS = 10;
+
     private final CheckedRun run;
     private final Checks settings;
     private final Deployment<?> deployment;
     private final GroupIds groups;
-    private final MachineSaturation saturation;
+    private final RunExcuses excuses;
     private final CheckList checks;
     private final KnownFailures known;
-    private @Nullable SynchronyMonitor monitor;
+
     private @Nullable ProgressCheck progress;
 
     /** Adds the checks that the scenario enables to a list, and the others as skipped. */
-    LivenessChecks(CheckedRun run, CheckList checks, KnownFailures known) {
+    LivenessChecks(CheckedRun run, CheckList checks, KnownFailures known, RunExcuses excuses) {
         this.run = run;
         this.settings = run.scenario().checks();
         this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
-        this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
+        this.excuses = excuses;
         this.checks = checks;
         this.known = known;
         addProgress();
@@ -72,7 +80,7 @@ final class LivenessChecks {
      */
     void addAccuracyIfIdle() {
         Scenario scenario = run.scenario();
-        if (monitor != null
+        if (excuses.assumesSynchrony()
                 || !settings.invariants()
                 || !scenario.workload().equals(OperationKinds.IDLE)
                 || !scenario.hasDefaultEnvironment()
@@ -82,10 +90,9 @@ final class LivenessChecks {
             return;
         }
         Synchrony synchrony = new Synchrony(Duration.ZERO, DEFAULT_ENVIRONMENT_HOP);
-        SynchronyMonitor queues = new SynchronyMonitor(synchrony, scenario.duration(), scenario.nodes(), run.network());
         for (Invariant check : deployment.accuracy(synchrony, false)) {
-            monitor = queues;
-            add(queues.guard(check), null);
+            excuses.assume(synchrony, scenario.duration());
+            add(excused(check, TimeLimit.ACCURACY), null);
         }
     }
 
@@ -94,14 +101,11 @@ final class LivenessChecks {
     }
 
     Optional<Observer> monitor() {
-        return Optional.ofNullable(monitor);
+        return excuses.assumesSynchrony() ? Optional.of(excuses) : Optional.empty();
     }
 
     void watch(Simulation simulation) {
-        saturation.watch(simulation);
-        if (monitor != null) {
-            monitor.watch(simulation);
-        }
+        excuses.watch(simulation);
         if (progress != null) {
             progress.watch(simulation);
         }
@@ -132,7 +136,7 @@ final class LivenessChecks {
             checks.skip(Watchdog.NAME, NotEnabled.WATCHDOG.reason());
             return;
         }
-        progress = new ProgressCheck(run, timeout, saturation);
+        progress = new ProgressCheck(run, timeout, excuses);
         addGuarded(progress.invariant(), null);
     }
 
@@ -148,26 +152,17 @@ final class LivenessChecks {
             String obstacle =
                     healed.isPresent() ? whyBoundsDoNotApply() : run.healing().whyNotHealed();
             if (recovery != null) {
-                bounds.add(recovery(since, recovery, Recovery.Allowance.NONE, check -> withAdvice(check, "recovery")));
+                bounds.add(withAdvice(recovery(since, recovery, Recovery.Allowance.NONE), "recovery"));
             }
             if (hop != null) {
                 Synchrony synchrony = new Synchrony(since, hop);
                 Duration longest = Objects.requireNonNullElse(
                         deployment.patience(synchrony), run.scenario().duration());
-                monitor = new SynchronyMonitor(synchrony, longest, run.cluster().replicas(), run.network());
-                boolean mayThrottle = ThrottleGuard.isNeeded(run.scenario());
+                excuses.assume(synchrony, longest);
                 Optional.ofNullable(deployment.livenessBound(synchrony))
-                        .map(bound -> recovery(
-                                since,
-                                bound,
-                                DerivedDeadlines.ofRecovery(run),
-                                check -> ThrottleGuard.wrapIf(mayThrottle, check, bound)))
-                        .map(check -> DerivedDeadlines.guard(run, check))
-                        .map(monitor::guard)
-                        .ifPresent(bounds::add);
+                        .ifPresent(bound -> bounds.add(recovery(since, bound, derivedAllowance())));
                 convergence = deployment.convergence(synchrony).stream()
-                        .map(check -> DerivedDeadlines.guard(run, check))
-                        .map(monitor::guard)
+                        .map(check -> excused(check, TimeLimit.CONVERGENCE))
                         .toList();
             }
             bounds.forEach(check -> add(check, obstacle));
@@ -183,11 +178,37 @@ final class LivenessChecks {
         }
     }
 
-    private Invariant recovery(
-            Duration since, Duration bound, Recovery.Allowance allowance, UnaryOperator<Invariant> wrapper) {
+    private Invariant recovery(Duration since, Duration bound, Recovery.Allowance allowance) {
         AnySuccess anySuccess = new AnySuccess();
-        return groups.perGroup(group ->
-                wrapper.apply(saturation.guard(new Recovery(since, bound, allowance, anySuccess), group, bound)));
+        return groups.perGroup(group -> new Recovery(since, bound, allowance, anySuccess, excuses.of(group)));
+    }
+
+    /** Returns what the protocol's liveness bound omits. */
+    private Recovery.Allowance derivedAllowance() {
+        TimeLimit limit = TimeLimit.DERIVED_RECOVERY;
+        Duration failuresUntil = Duration.ZERO;
+        if (deployment.clientsGiveUp() && excuses.includes(Excuse.EARLY_FAILURE, limit)) {
+            Duration grace = Collections.max(ProtocolTimeouts.of(deployment)).multipliedBy(GRACE_TIMEOUTS);
+            failuresUntil = run.healing().lastEffect().orElse(Duration.ZERO).plus(grace);
+        }
+        return new Recovery.Allowance(limit, backlog(limit), failuresUntil);
+    }
+
+    private Backlog.Order backlog(TimeLimit limit) {
+        return excuses.includes(Excuse.BACKLOG, limit) ? deployment.backlogOrder() : Backlog.Order.NONE;
+    }
+
+    /** Allows for a backlog if a check requires no more than the protocol's bound, as those of generated runs do. */
+    private Backlog.Order backlog(Liveness liveness) {
+        Backlog.Order order = backlog(liveness.optional() ? TimeLimit.OPTIONAL_LIVENESS : TimeLimit.FIXED_DEADLINE);
+        Duration bound = order == Backlog.Order.NONE
+                ? null
+                : deployment.livenessBound(new Synchrony(liveness.from(), Duration.ofNanos(1)));
+        return bound != null && liveness.within().compareTo(bound) >= 0 ? order : Backlog.Order.NONE;
+    }
+
+    private Invariant excused(Invariant check, TimeLimit limit) {
+        return ExcusedCheck.of(check, limit, excuses, run.scenario().duration());
     }
 
     private void addCoreLiveness() {
@@ -200,25 +221,11 @@ final class LivenessChecks {
                 run.healing().settledAfter(liveness.from()),
                 liveness.within(),
                 liveness.optional(),
-                DerivedDeadlines.ofLiveness(deployment, liveness));
-        boolean mayThrottle = liveness.optional() && ThrottleGuard.isNeeded(run.scenario());
+                backlog(liveness));
+        Invariant check = groups.perGroup(group -> new CoreLiveness(
+                groups.one(), node -> groups.inRun(group, node), deployment.guarantees(), demand, excuses.of(group)));
         addGuarded(
-                groups.perGroup(group -> withAdvice(
-                        saturation.guard(
-                                DerivedDeadlines.guardLiveness(
-                                        run,
-                                        liveness,
-                                        ThrottleGuard.wrapIf(
-                                                mayThrottle,
-                                                new CoreLiveness(
-                                                        groups.one(),
-                                                        node -> groups.inRun(group, node),
-                                                        deployment.guarantees(),
-                                                        demand),
-                                                liveness.within())),
-                                group,
-                                liveness.within()),
-                        "liveness.within")),
+                withAdvice(check, "liveness.within"),
                 ReplicaSettings.differInOptions(run.scenario())
                         ? "the faults that the protocol tolerates are unknown for replicas with different options"
                         : null);
@@ -232,7 +239,7 @@ final class LivenessChecks {
         return deployment.usesBuiltInStore()
                         || deployment.capabilities().declares().livenessBound()
                 ? check
-                : PresumedCheck.timeLimit(check, field);
+                : GroupIds.wrapEach(check, (part, group, asReported) -> PresumedCheck.timeLimit(part, field));
     }
 
     /** Returns why the protocol's bounds do not apply, or null. It derives them from a single set of options. */
@@ -245,7 +252,7 @@ final class LivenessChecks {
     /** Adds the checks of properties that must hold while no message is lost or late. */
     private void addAccuracy(boolean oneLinkDown) {
         Duration hop = settings.synchronousHop();
-        if (hop == null || monitor == null) {
+        if (hop == null) {
             return; // the ledger already has one entry for all checks that need a synchronous hop
         }
         Optional<Duration> since = oneLinkDown
@@ -264,11 +271,11 @@ final class LivenessChecks {
             if (obstacle != null) {
                 checks.skip(check.name(), obstacle);
             } else if (!check.name().equals(STABILITY)) {
-                add(monitor.guard(check), null);
+                add(excused(check, TimeLimit.ACCURACY), null);
             } else if (changesOptions()) {
                 checks.skip(STABILITY, "options may change during the run");
             } else {
-                add(monitor.guardTightBound(check), null);
+                add(excused(check, TimeLimit.STABILITY), null);
             }
         }
     }
@@ -293,7 +300,7 @@ final class LivenessChecks {
 
     /** Adds a check that is deferrable like the protocol's code, unless it reads the queues of shared machines. */
     private void addGuarded(Invariant check, @Nullable String obstacle) {
-        if (saturation.isNeeded()) {
+        if (excuses.sharesMachines()) {
             add(check, obstacle);
         } else {
             checks.addOfProtocol(known.guard(check, true), obstacle);

@@ -8,18 +8,18 @@ import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.measure.waits.AnySuccess;
-import dev.lockstep.measure.waits.Backlog;
 import dev.lockstep.measure.waits.ClientStarvation;
+import dev.lockstep.measure.waits.Excuses;
 import dev.lockstep.measure.waits.GroupNodes;
 import dev.lockstep.measure.waits.LivenessGuarantees;
 import dev.lockstep.measure.waits.ProgressLimits;
-import dev.lockstep.measure.waits.UnservedInterval;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import dev.lockstep.scenario.liveness.RunExcuses;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
@@ -27,15 +27,11 @@ import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,10 +51,9 @@ final class ProgressCheck implements ProgressLimits {
     private final Deployment<?> deployment;
     private final GroupIds groups;
     private final Duration watchdog;
-    private final MachineSaturation saturation;
-    private final List<Watchdog> watchdogs = new ArrayList<>();
+
+    private final List<Watchdog> watchdogs;
     private final List<ClientStarvation> starvations = new ArrayList<>();
-    private final Map<UnservedInterval, OverloadDetector> detectors = new LinkedHashMap<>();
     private final AnySuccess anySuccess = new AnySuccess();
     private final @Nullable Set<OperationKind> declared;
     private final boolean servesReads;
@@ -70,15 +65,10 @@ final class ProgressCheck implements ProgressLimits {
     private final Invariant invariant;
     private @Nullable Simulation simulation;
     private boolean isStoppedEarly;
-    private final GuestLoad guestLoad = new GuestLoad();
 
-    /** Known once the nodes have started. A simulation with guests runs on one thread. */
-    private final Supplier<Boolean> hasGuests =
-            Suppliers.memoize(() -> simulation != null && simulation.hooks().dependsOnJdk());
-
-    ProgressCheck(CheckedRun run, Duration watchdog, MachineSaturation saturation) {
+    ProgressCheck(CheckedRun run, Duration watchdog, RunExcuses excuses) {
         this.run = run;
-        this.saturation = saturation;
+
         this.scenario = run.scenario();
         this.deployment = scenario.deployment();
         this.groups = GroupIds.of(scenario.groups(), run.cluster());
@@ -87,57 +77,35 @@ final class ProgressCheck implements ProgressLimits {
         this.servesReads = deployment.protocol().servesReads();
         this.isClosedLoop = !scenario.workload().isOpen();
         this.timeouts = Suppliers.memoize(() -> new Timeouts(scenario, watchdog));
-        this.invariant = watchdogPerGroup();
+        this.watchdogs = IntStream.range(0, groups.groups())
+                .mapToObj(group -> watchdogOf(group, excuses.of(group)))
+                .toList();
+        this.invariant = groups.perGroup(watchdogs::get);
     }
 
     Invariant invariant() {
         return invariant;
     }
 
-    private Invariant watchdogPerGroup() {
-        boolean mayThrottle = ThrottleGuard.isNeeded(scenario);
-        return groups.perGroup(group -> {
-            Watchdog check = watchdogOf(group);
-            check.excuseThrottling(nowNanos -> recentlyThrottled(group, nowNanos));
-            watchdogs.add(check);
-            // a starved client is reported at the end, with the period for which it has already consulted overload()
-            return saturation.guard(
-                    ThrottleGuard.wrapIf(mayThrottle, check, watchdog),
-                    group,
-                    watchdog,
-                    violation -> violation.facts().occurredNanos() == null);
-        });
-    }
-
-    private BitSet recentlyThrottled(int group, long nowNanos) {
-        BitSet nodes = new BitSet();
-        for (int node = 0; node < groups.one().size(); node++) {
-            nodes.set(
-                    node,
-                    nowNanos - run.network().lastThrottledNanos(groups.inRun(group, node), nowNanos)
-                            <= watchdog.toNanos());
-        }
-        return nodes;
-    }
-
     /** Returns the check of each group. */
     List<Watchdog> watchdogs() {
-        return List.copyOf(watchdogs);
+        return watchdogs;
     }
 
-    private Watchdog watchdogOf(int group) {
+    private Watchdog watchdogOf(int group, Excuses excuses) {
         Quorum quorum = deployment.newQuorum();
         return new Watchdog(
                 groups.one(),
                 watchdog,
                 staysHealthy() && deployment.usesBuiltInStore() ? quorum.withoutRule() : quorum,
                 node -> groups.groupOf(node) == group ? groups.within(node) : -1,
-                scenario.clients() == 0 ? null : starvationOf(group),
-                anySuccess);
+                scenario.clients() == 0 ? null : starvationOf(group, excuses),
+                anySuccess,
+                excuses);
     }
 
-    private ClientStarvation starvationOf(int group) {
-        ClientStarvation check = new ClientStarvation(nodesOf(group), guarantees(), this);
+    private ClientStarvation starvationOf(int group, Excuses excuses) {
+        ClientStarvation check = new ClientStarvation(nodesOf(group), guarantees(), this, excuses);
         starvations.add(check);
         return check;
     }
@@ -168,7 +136,6 @@ final class ProgressCheck implements ProgressLimits {
                 && !run.isStepped();
     }
 
-    /** Sets the simulation whose queues are read to detect overload. */
     void watch(Simulation watched) {
         simulation = watched;
     }
@@ -236,19 +203,13 @@ final class ProgressCheck implements ProgressLimits {
 
     /** Only guests are prolonged: their timeouts are long compared with their runs. */
     private boolean canBeProlonged() {
-        return hasGuests.get()
+        return simulation != null
+                && simulation.hooks().dependsOnJdk()
                 && !run.isStepped()
                 && isEndless(scenario.workload())
                 && scenario.controllers() == null
                 && scenario.checks().liveness() == null
                 && !scenario.checks().hasSetWatchdog();
-    }
-
-    @Override
-    public void sampleLoad() {
-        if (simulation != null && hasGuests.get()) {
-            guestLoad.sample(simulation, run.network(), run.cluster());
-        }
     }
 
     @Override
@@ -267,16 +228,6 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     @Override
-    public boolean shedsLoad() {
-        return deployment.backlogOrder() == Backlog.Order.ANY;
-    }
-
-    @Override
-    public boolean survivesAdministration() {
-        return deployment.survivesAdministration();
-    }
-
-    @Override
     public @Nullable Boolean supports(OperationKind kind) {
         if (kind == OperationKind.GET && !servesReads) {
             return false;
@@ -284,45 +235,6 @@ final class ProgressCheck implements ProgressLimits {
             return declared.contains(kind);
         }
         return kind == OperationKind.PUT ? Boolean.TRUE : null;
-    }
-
-    @Override
-    public @Nullable String overload(UnservedInterval interval, BitSet faulty, long endNanos) {
-        Simulation host = simulation;
-        if (host == null) {
-            boolean isLight = !isClosedLoop && new FaultModel(scenario).isWithinCapacity();
-            return !isLight && run.succeededOperations() > 0 ? "overload cannot be ruled out on real threads" : null;
-        }
-        String saturated = saturation(interval);
-        if (saturated == null) {
-            saturated =
-                    guestLoad.describe(interval, faulty, timeouts.get().round.toNanos());
-        }
-        if (saturated != null) {
-            return saturated;
-        }
-        long normalNanos = timeouts.get()
-                .environment
-                .hop()
-                .minus(timeouts.get().environment.delay())
-                .toNanos();
-        if (!detectors.containsKey(interval)) {
-            detectOverload(host, interval, endNanos);
-        }
-        return Objects.requireNonNull(detectors.get(interval)).describe(faulty, normalNanos);
-    }
-
-    private @Nullable String saturation(UnservedInterval interval) {
-        int group = groups.groupOf(interval.group().idInRun().applyAsInt(0));
-        return saturation.describe(group, interval.fromNanos(), interval.untilNanos());
-    }
-
-    /** Creates the detectors of all starved groups at once, so that they share one repetition of the run. */
-    private void detectOverload(Simulation host, UnservedInterval requested, long endNanos) {
-        detectors.clear();
-        Stream.concat(Stream.of(requested), starvations.stream().flatMap(check -> check.conclude(endNanos).stream()))
-                .forEach(interval -> detectors.put(interval, new OverloadDetector(run, host, interval)));
-        OverloadDetector.refine(detectors.values(), run, host);
     }
 
     /** Returns how long a client may go unserved in any run of a scenario. */

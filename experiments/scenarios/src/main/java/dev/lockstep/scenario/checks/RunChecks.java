@@ -13,6 +13,7 @@ import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.measure.Watchdog;
+import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
@@ -21,6 +22,7 @@ import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.UndecidedChecks;
+import dev.lockstep.scenario.liveness.RunExcuses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +45,7 @@ public final class RunChecks {
     private final AssertionsCheck assertions;
     private final KnownFailures known;
     private final LivenessChecks liveness;
-    private @Nullable Simulation simulation;
+    private final RunExcuses excuses;
     private boolean isStoppedEarly;
 
     // the outcome of longer repeats
@@ -59,6 +61,7 @@ public final class RunChecks {
      */
     public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
+        this.excuses = new RunExcuses(run);
         this.settings = run.scenario().checks();
         this.known = new KnownFailures(run.scenario());
         this.deployment = run.scenario().deployment();
@@ -69,7 +72,7 @@ public final class RunChecks {
         }
         addOfApplication(!hasProcesses || deployment.ordersEvents());
         checks.active().forEach(check -> safety.add(check.name()));
-        this.liveness = new LivenessChecks(run, checks, known);
+        this.liveness = new LivenessChecks(run, checks, known, excuses);
     }
 
     /** Adds the accuracy checks of a protocol without operations. Call this only for a simulation that the scenario alone drives. */
@@ -108,7 +111,7 @@ public final class RunChecks {
 
     /** Gives the checks that distinguish overload from a bug access to the queues of a simulation. */
     public void watch(Simulation simulation) {
-        this.simulation = simulation;
+
         liveness.watch(simulation);
     }
 
@@ -286,7 +289,13 @@ public final class RunChecks {
         List<Invariant> invariants = settings.invariants() ? MixedOptionsInvariant.of(run.scenario()) : List.of();
         for (Invariant invariant : invariants) {
             if (!deployment.finalPhase().isZero() && invariant.name().equals(ExternalSystem.FINAL_READS)) {
-                add(new FinalBacklogGuard(invariant, run.scenario(), run.network(), () -> simulation), obstacle);
+                add(
+                        ExcusedCheck.of(
+                                invariant,
+                                TimeLimit.FINAL_READS,
+                                excuses,
+                                run.scenario().duration()),
+                        obstacle);
             } else {
                 addOfProtocol(invariant, obstacle);
             }

@@ -1,28 +1,27 @@
 package dev.lockstep.scenario.results;
 
-import com.google.common.primitives.Doubles;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.network.ModeledNetwork;
-import java.util.List;
+import dev.lockstep.scenario.liveness.ResourceLoad;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether the CPU, NIC or disk of a replica is saturated at the end of a run, as it is in a {@link RetryStorm}. */
 final class FinalSaturation {
     private static final int OVERLOADED_INBOX = 100;
     private static final double BUSY = 0.9;
 
-    /** Group commit keeps a healthy disk busy too. A saturated one has syncs of this length, or accepts more than it can write. */
-    private static final long LONG_SYNC_NANOS = 100_000_000;
-
-    private record Work(long diskNanos, long syncs, List<Double> networkNanos) {}
+    /** Group commit keeps a healthy disk busy too. A saturated one delays work for this long. */
+    private static final long LONG_DELAY_NANOS = 100_000_000;
 
     private final Simulation simulation;
     private final ModeledNetwork network;
     private final int replicas;
     private final long fromNanos;
-    private List<Work> before = List.of();
+    private @Nullable ResourceLoad load;
 
     /** Observes the last quarter of a load. */
     FinalSaturation(Simulation simulation, ModeledNetwork network, int replicas, long startNanos, long stopNanos) {
@@ -37,8 +36,9 @@ final class FinalSaturation {
         if (simulation.nowNanos() < fromNanos) {
             return fromNanos;
         }
-        if (before.isEmpty()) {
-            before = IntStream.range(0, replicas).mapToObj(this::work).toList();
+        if (load == null) {
+            load = new ResourceLoad(simulation, network, replicas, 0, LONG_DELAY_NANOS, false);
+            load.sample(simulation.nowNanos());
         }
         return Availability.NEVER;
     }
@@ -52,31 +52,20 @@ final class FinalSaturation {
     }
 
     private Optional<String> resourceOf(int node) {
-        Optional<String> device = before.isEmpty() ? Optional.empty() : device(before.get(node), work(node));
-        return device.isEmpty() && simulation.hooks().inboxLength(node) >= OVERLOADED_INBOX
-                ? Optional.of("inbox")
-                : device;
+        return device(node)
+                .or(() ->
+                        Optional.of("inbox").filter(name -> simulation.hooks().inboxLength(node) >= OVERLOADED_INBOX));
     }
 
-    private Optional<String> device(Work first, Work last) {
-        long nanos = simulation.nowNanos() - fromNanos;
-        long diskNanos = last.diskNanos - first.diskNanos;
-        boolean hasLongSyncs = diskNanos >= LONG_SYNC_NANOS * (last.syncs - first.syncs);
-        if (diskNanos > (hasLongSyncs ? nanos * BUSY : nanos / BUSY)) {
-            return Optional.of("disk");
+    private Optional<String> device(int node) {
+        if (load == null) {
+            return Optional.empty();
         }
-        return IntStream.range(0, first.networkNanos.size())
-                // a partition fills a congestion window too
-                .filter(queue -> queue != ModeledNetwork.WINDOW_QUEUE)
-                .filter(queue -> last.networkNanos.get(queue) - first.networkNanos.get(queue) > BUSY * nanos)
-                .mapToObj(ModeledNetwork::queueName)
-                .findFirst();
-    }
-
-    private Work work(int node) {
-        return new Work(
-                Math.max(simulation.diskNanos(node), simulation.hooks().sharedSyncNanos(node)),
-                simulation.hooks().syncs(node),
-                Doubles.asList(network.queueWorkNanos(node, true)));
+        long nowNanos = simulation.nowNanos();
+        load.sample(nowNanos);
+        // a partition fills a congestion window too
+        IntPredicate isDevice = kind -> kind != ResourceLoad.INBOX && kind != ResourceLoad.WINDOW;
+        return load.saturated(IntStream.of(node), isDevice, fromNanos, nowNanos, (long) (BUSY * (nowNanos - fromNanos)))
+                .map(ResourceLoad.Resource::name);
     }
 }

@@ -48,7 +48,7 @@ class GroupProgressTest {
         RunResult result = run(
                 "workload={openLoop: {rate: 120}}",
                 "overrides=[{nodes: [0, 1, 2], costs: {receiveMessage: 100ms}}]",
-                "options={givesUp: true, victims: ALL, from: 2s}",
+                "options={givesUp: true, victims: ALL, from: 15s}",
                 "duration=30s");
 
         assertThat(result.violations())

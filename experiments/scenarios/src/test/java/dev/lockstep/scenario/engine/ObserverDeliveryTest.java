@@ -76,7 +76,7 @@ class ObserverDeliveryTest {
     @Test
     void theChecksThatReadQueuesAreNeverDeferred() {
         assertThat(immediate(wired("{protocol: raft, checks: {synchronousHop: 10ms}}")))
-                .contains("SynchronyMonitor", "Guarded");
+                .contains("RunExcuses", "Recovery", "ExcusedCheck");
     }
 
     @Test

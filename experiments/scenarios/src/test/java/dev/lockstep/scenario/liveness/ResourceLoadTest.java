@@ -1,23 +1,20 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.check.Invariant;
-import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MachineSaturationTest {
+class ResourceLoadTest {
 
     private static final Duration BOUND = Duration.ofSeconds(5);
 
@@ -35,21 +32,24 @@ class MachineSaturationTest {
     @ValueSource(ints = {0, 1})
     void aCongestionWindowExcusesOnlyItsOwnGroup(int limited) {
         ModeledNetwork network = new ModeledNetwork(SCENARIO.network(), SCENARIO.cluster(), 1);
-        MachineSaturation saturation = new MachineSaturation(SCENARIO, SCENARIO.cluster(), network);
-        Invariant own = saturation.guard(new MissedBound(), limited, BOUND);
-        Invariant other = saturation.guard(new MissedBound(), 1 - limited, BOUND);
         try (Simulation simulation = Simulation.builder().network(network).build()) {
             for (int node = 0; node < SCENARIO.cluster().size(); node++) {
                 simulation.addNode(context -> new BulkSender(3 * limited));
             }
-            saturation.watch(simulation);
-            simulation.runUntil(BOUND.toNanos());
+            ResourceLoad load = new ResourceLoad(simulation, network, 6, 0, 1_000_000, false);
+            long endNanos = BOUND.toNanos();
+            simulation.runUntil(endNanos);
+            load.sample(endNanos);
 
-            own.finish(BOUND.toNanos());
-
-            assertThat(own.undecided()).singleElement().asString().contains("congestion window");
-            assertThatThrownBy(() -> other.finish(BOUND.toNanos())).isInstanceOf(InvariantViolation.class);
+            assertThat(load.saturated(replicasOf(limited), kind -> true, 0, endNanos, endNanos / 4))
+                    .contains(new ResourceLoad.Resource(3 * limited, ResourceLoad.WINDOW));
+            assertThat(load.saturated(replicasOf(1 - limited), kind -> true, 0, endNanos, 0))
+                    .isEmpty();
         }
+    }
+
+    private static IntStream replicasOf(int group) {
+        return IntStream.range(3 * group, 3 * group + 3);
     }
 
     private record Bulk(int sizeBytes) implements Message {}
@@ -67,20 +67,5 @@ class MachineSaturationTest {
 
         @Override
         public void timeout(NodeContext context, Timer timer) {}
-    }
-
-    private static final class MissedBound implements Invariant {
-        @Override
-        public String name() {
-            return "bound";
-        }
-
-        @Override
-        public void observe(long timeNanos, int node, ProtocolEvent event) {}
-
-        @Override
-        public void finish(long endNanos) {
-            throw violation("missed");
-        }
     }
 }

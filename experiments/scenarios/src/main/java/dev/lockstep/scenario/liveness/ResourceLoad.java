@@ -1,0 +1,204 @@
+package dev.lockstep.scenario.liveness;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.network.ModeledNetwork;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Samples the counters of a simulation, and records when the resources of each node were saturated.
+ *
+ * <p>If the delays of a node's inbox, disk and network add up to more than a threshold, the slowest is saturated while it is busy. High
+ * utilization alone is not enough, because a closed loop or group commit keeps a resource busy with short queues. It is enough for a
+ * network queue, which drops messages instead of delaying them.
+ *
+ * <p>A guest hides its queues. It may write behind its own lock, so utilization is enough for its disk. It may abandon a slow transfer,
+ * so any wait for a congestion window counts.
+ */
+public final class ResourceLoad {
+
+    public static final int INBOX = 0;
+    static final int DISK = 1;
+
+    /** The queues of {@link ModeledNetwork#queueWorkNanos} are numbered from here. */
+    private static final int NETWORK = 2;
+
+    public static final int WINDOW = NETWORK + ModeledNetwork.WINDOW_QUEUE;
+
+    private static final double HIGH_UTILIZATION = 0.9;
+    private static final long MIN_SLOT_NANOS = 10_000_000;
+    private static final int SLOTS_PER_INTERVAL = 10;
+
+    /** A resource of a node. */
+    public record Resource(int node, int kind) {
+        public String name() {
+            return kind == INBOX ? "CPU" : kind == DISK ? "disk" : ModeledNetwork.queueName(kind - NETWORK);
+        }
+    }
+
+    private final Simulation host;
+    private final ModeledNetwork network;
+    private final long intervalNanos;
+    private final long slotNanos;
+    private final long thresholdNanos;
+    private final boolean hasGuests;
+    private final Counters[] nodes;
+
+    /** The saturated time slots, by node and resource. */
+    private final SortedMap<Integer, SortedMap<Integer, BitSet>> saturated = new TreeMap<>();
+
+    private long sampledNanos;
+
+    /**
+     * Creates the record of the nodes with the lowest ids.
+     *
+     * @param intervalNanos the minimum time between samples
+     * @param thresholdNanos the longest delay that is no saturation
+     */
+    public ResourceLoad(
+            Simulation host,
+            ModeledNetwork network,
+            int nodes,
+            long intervalNanos,
+            long thresholdNanos,
+            boolean hasGuests) {
+        this.host = host;
+        this.network = network;
+        this.intervalNanos = Math.max(1, intervalNanos);
+        this.slotNanos = Math.max(MIN_SLOT_NANOS, intervalNanos / SLOTS_PER_INTERVAL);
+        this.thresholdNanos = thresholdNanos;
+        this.hasGuests = hasGuests;
+        this.nodes = IntStream.range(0, nodes).mapToObj(Counters::new).toArray(Counters[]::new);
+    }
+
+    /** Takes a sample if one is due. Only the thread of the simulation may call this. */
+    public void sample(long nowNanos) {
+        long elapsedNanos = nowNanos - sampledNanos;
+        if (elapsedNanos >= intervalNanos) {
+            sampledNanos = nowNanos;
+            for (Counters node : nodes) {
+                node.sample(elapsedNanos);
+            }
+        }
+    }
+
+    /**
+     * Returns a resource if, for at least {@code minNanos} of an interval, some resource of these nodes was saturated. They need not be
+     * the same throughout, because a leader moves, and an operation crosses several connections in turn.
+     */
+    public Optional<Resource> saturated(
+            IntStream nodes, IntPredicate kinds, long fromNanos, long untilNanos, long minNanos) {
+        BitSet union = new BitSet();
+        Optional<Resource> longest = Optional.empty();
+        int mostSlots = 0;
+        for (int node : nodes.filter(saturated::containsKey).toArray()) {
+            for (Map.Entry<Integer, BitSet> resource : slotsOf(node).entrySet()) {
+                BitSet slots = resource.getValue().get(slotOf(fromNanos), slotOf(untilNanos) + 1);
+                if (kinds.test(resource.getKey())) {
+                    union.or(slots);
+                    if (slots.cardinality() > mostSlots) {
+                        mostSlots = slots.cardinality();
+                        longest = Optional.of(new Resource(node, resource.getKey()));
+                    }
+                }
+            }
+            if (longest.isPresent() && union.cardinality() * slotNanos >= minNanos) {
+                return longest;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private SortedMap<Integer, BitSet> slotsOf(int node) {
+        return saturated.computeIfAbsent(node, first -> new TreeMap<>());
+    }
+
+    private int slotOf(long timeNanos) {
+        return (int) Math.min(Integer.MAX_VALUE - 1, Math.max(0, timeNanos) / slotNanos);
+    }
+
+    /** One node at the last sample. The arrays are indexed by resource. */
+    private final class Counters {
+        private final int node;
+        private final long[] totalNanos;
+        private final long[] backlogNanos;
+        private final long[] busyNanos;
+        private final long[] delayNanos;
+        private int departures;
+        private long syncs;
+        private long sharedSyncNanos;
+
+        Counters(int node) {
+            this.node = node;
+            totalNanos = new long[NETWORK + network.queueWorkNanos(node, true).length];
+            backlogNanos = totalNanos.clone();
+            busyNanos = totalNanos.clone();
+            delayNanos = totalNanos.clone();
+        }
+
+        void sample(long elapsedNanos) {
+            readInbox(elapsedNanos);
+            readDisk(elapsedNanos);
+            double[] work = network.queueWorkNanos(node, true);
+            long networkNanos = 0;
+            for (int queue = 0; queue < work.length; queue++) {
+                accept(NETWORK + queue, (long) work[queue], elapsedNanos);
+                networkNanos = Math.max(networkNanos, delayNanos[NETWORK + queue]);
+            }
+            long slowNanos = delayNanos[INBOX] + delayNanos[DISK] + networkNanos > thresholdNanos
+                    ? Math.min(thresholdNanos, Arrays.stream(delayNanos).max().orElseThrow())
+                    : Long.MAX_VALUE;
+            for (int kind = 0; kind < busyNanos.length; kind++) {
+                if (busyNanos[kind] > 0 && (delayNanos[kind] >= slowNanos || isTooBusy(kind, elapsedNanos))) {
+                    slotsOf(node)
+                            .computeIfAbsent(kind, first -> new BitSet())
+                            .set(slotOf(sampledNanos - busyNanos[kind]), slotOf(sampledNanos - 1) + 1);
+                }
+            }
+        }
+
+        private boolean isTooBusy(int kind, long elapsedNanos) {
+            return (hasGuests && kind == WINDOW)
+                    || (kind >= (hasGuests ? DISK : NETWORK) && busyNanos[kind] >= HIGH_UTILIZATION * elapsedNanos);
+        }
+
+        /** The mean wait follows from Little's law. The inbox of a paused node fills without any load. */
+        private void readInbox(long elapsedNanos) {
+            long waited = host.inboxNanos(node) - totalNanos[INBOX];
+            int departed = host.hooks().inboxDepartures(node) - departures;
+            totalNanos[INBOX] += waited;
+            departures += departed;
+            busyNanos[INBOX] = host.hooks().isPaused(node) ? 0 : Math.min(elapsedNanos, waited);
+            delayNanos[INBOX] = waited / Math.max(1, Integer.toUnsignedLong(departed));
+        }
+
+        /** On a shared disk, a sync also waits for those of other nodes. */
+        private void readDisk(long elapsedNanos) {
+            long shared = host.hooks().sharedSyncNanos(node) - sharedSyncNanos;
+            long started = host.hooks().syncs(node) - syncs;
+            long latency = Math.max(shared, host.diskNanos(node) - totalNanos[DISK]);
+            long meanLatency = latency / Math.max(1, started);
+            sharedSyncNanos += shared;
+            syncs += started;
+            accept(DISK, host.diskNanos(node), elapsedNanos);
+            backlogNanos[DISK] = Math.max(backlogNanos[DISK], meanLatency - elapsedNanos);
+            busyNanos[DISK] = Math.max(busyNanos[DISK], Math.min(elapsedNanos, latency));
+            delayNanos[DISK] = Math.max(delayNanos[DISK], meanLatency);
+        }
+
+        /** Devices count work when they accept it, which gives their backlog by Lindley's recursion. */
+        private void accept(int kind, long total, long elapsedNanos) {
+            long workNanos = backlogNanos[kind] + total - totalNanos[kind];
+            totalNanos[kind] = total;
+            busyNanos[kind] = Math.min(elapsedNanos, workNanos);
+            delayNanos[kind] = Math.max(backlogNanos[kind], workNanos - elapsedNanos);
+            backlogNanos[kind] = workNanos - busyNanos[kind];
+        }
+    }
+}
