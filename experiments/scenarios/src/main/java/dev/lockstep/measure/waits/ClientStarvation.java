@@ -34,9 +34,6 @@ public final class ClientStarvation {
 
     private static final long MIN_LIMIT_NANOS = ProgressLimits.MIN_LIMIT.toNanos();
 
-    /** Consecutive losses that are less likely than this are not attributed to the network. */
-    private static final double NEGLIGIBLE = 1e-9;
-
     private static final String REMEDY = " (set checks.watchdog to a longer one, or to null for none)";
 
     /** The wait that is the hardest to excuse comes last, and among those the longest. */
@@ -49,6 +46,7 @@ public final class ClientStarvation {
     private final ProgressLimits limits;
     private final StablePeriod period;
     private final RejectedKinds rejectedKinds;
+    private final KeyStarvation keys;
 
     private final ClientWaits waits;
     private final BitSet exempt = new BitSet();
@@ -74,6 +72,7 @@ public final class ClientStarvation {
         this.limits = limits;
         this.period = new StablePeriod(nodes, guarantees, limits, excuses);
         this.rejectedKinds = new RejectedKinds(limits, period);
+        this.keys = new KeyStarvation(limits, period);
         Set<OperationKind> ignored = EnumSet.allOf(OperationKind.class);
         ignored.removeIf(kind -> !Boolean.FALSE.equals(limits.supports(kind)) || !period.has(Excuse.UNSUPPORTED_KIND));
         this.waits = new ClientWaits(cluster.replicas(), cluster.clients(), true, ignored);
@@ -99,6 +98,7 @@ public final class ClientStarvation {
             endPeriod(timeNanos);
             period.begin(timeNanos, node, event);
             rejectedKinds.endPeriod(event);
+            keys.endPeriod();
             waits.owe(NEVER, implausibleLosses);
             if (cluster.isClient(node) && event instanceof NodeLifecycle) {
                 exempt.set(node, !(event instanceof NodeLifecycle.Started));
@@ -120,9 +120,24 @@ public final class ClientStarvation {
         examine(waits.of(operation.client, null), timeNanos, isSuccess);
         if (kind != null) {
             examine(waits.of(operation.client, kind), timeNanos, isSuccess);
+            followKey(timeNanos, operation, kind, isSuccess);
             if (isSuccess || event instanceof ClientEvent.Failed) {
                 (isSuccess ? succeeded : rejected).add(kind);
             }
+        }
+    }
+
+    private void followKey(long timeNanos, AwaitedOperation completed, OperationKind kind, boolean isSuccess) {
+        long promptFromNanos = timeNanos - ClientWaits.PROMPT_NANOS;
+        for (AwaitedOperation slow = waits.skipIfBefore(promptFromNanos);
+                slow != null;
+                slow = waits.skipIfBefore(promptFromNanos)) {
+            keys.unserved(timeNanos, slow, false);
+        }
+        if (isSuccess) {
+            keys.served(completed, kind);
+        } else if (completed.startNanos >= promptFromNanos) {
+            keys.unserved(timeNanos, completed, true);
         }
     }
 
@@ -165,7 +180,7 @@ public final class ClientStarvation {
         double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? Math.min(0.5, healthy) : 1);
         return loss >= 1
                 ? Integer.MAX_VALUE
-                : (int) Math.max(1, Math.ceil(StrictMath.log(NEGLIGIBLE) / StrictMath.log(loss)));
+                : (int) Math.max(1, Math.ceil(StrictMath.log(Wait.NEGLIGIBLE) / StrictMath.log(loss)));
     }
 
     private void examine(Wait wait, long nowNanos) {
@@ -199,11 +214,10 @@ public final class ClientStarvation {
         boolean hasCompetitors = untilNanos - (isWrite ? waits.writes : waits.all).lastSuccessNanos
                 < limits.limit().toNanos();
         long gapNanos = failures == 0 ? 0 : nanos / wait.owedFailures;
-        double activity = Math.min(1, limits.suspicious().toNanos() / 2.0 / Math.max(1, gapNanos));
         Overdue.Facts facts = new Overdue.Facts(
                 wait.client,
                 period.faultyReplicas(),
-                activity,
+                limits.activity(gapNanos),
                 failures > 0,
                 hasCompetitors,
                 wereOthersServed && !isWrite);
@@ -269,12 +283,15 @@ public final class ClientStarvation {
         try {
             overdue.values().stream().sorted(SEVERITY.reversed()).forEach(wait -> wait.requireThroughout(excuses));
             rejectedKinds.requireExcuses(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), excuses, endNanos);
+            keys.overdue().forEach(wait -> wait.requireThroughout(excuses));
         } catch (InvariantViolation violation) {
             throw violation.withDetail(violation.detail() + REMEDY);
         }
         undecided = suspicion(endNanos)
                 .or(rejectedKinds::suspicion)
                 .or(this::clientWithoutWrites)
+                .or(() ->
+                        suspiciousKeys(endNanos).map(streak -> undecidedSince(streak.firstNanos, 0, streak.describe())))
                 .orElse(undecided);
     }
 
@@ -287,7 +304,13 @@ public final class ClientStarvation {
     public boolean hasOpenWait(long beforeNanos, long endNanos, boolean willHeal) {
         boolean endsExcused =
                 overdue.keySet().stream().anyMatch(episode -> episode.sinceNanos == episode.row.sinceNanos);
+        boolean hasOpenKeys = keys.overdue().isEmpty()
+                && suspiciousKeys(endNanos)
+                        .filter(streak -> streak.firstNanos < beforeNanos
+                                && (willHeal || period.mayOweProgressTo(streak.lastClient)))
+                        .isPresent();
         return rejectedKinds.isRejecting()
+                || hasOpenKeys
                 || (!endsExcused
                         && waits.ofClients.stream()
                                 .filter(wait -> wait.sinceNanos < beforeNanos
@@ -308,6 +331,10 @@ public final class ClientStarvation {
                 .filter(wait -> isSuspicious(wait, endNanos))
                 .min(Comparator.comparingLong(wait -> wait.sinceNanos))
                 .map(wait -> undecidedSince(wait.sinceNanos, wait.pending, wait.symptom() + " before the run ended"));
+    }
+
+    private Optional<KeyStreaks.Streak> suspiciousKeys(long endNanos) {
+        return keys.suspicion(endNanos, implausibleLosses == 1);
     }
 
     /** Returns an undecided verdict if all writes of a client have failed, though too few of any one kind. */

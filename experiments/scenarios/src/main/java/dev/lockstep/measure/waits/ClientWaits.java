@@ -232,6 +232,17 @@ public final class ClientWaits {
         return due;
     }
 
+    /** Skips and returns the next pending operation, if it was invoked before a given time. */
+    @Nullable
+    AwaitedOperation skipIfBefore(long timeNanos) {
+        AwaitedOperation next = due;
+        if (next == null || next.startNanos >= timeNanos) {
+            return null;
+        }
+        due = next.newer;
+        return next;
+    }
+
     /** Makes the skipped operations due again. */
     void rewind() {
         due = oldest;

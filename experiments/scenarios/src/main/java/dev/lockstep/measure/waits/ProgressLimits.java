@@ -24,6 +24,11 @@ public interface ProgressLimits {
     /** Returns the wait that, at the end of a run, leaves the check undecided. */
     Duration suspicious();
 
+    /** Returns the fraction of the time in which operations that fail at this interval can have been in progress. */
+    default double activity(long intervalNanos) {
+        return Math.min(1, (double) suspicious().toNanos() / 2 / (double) Math.max(1, intervalNanos));
+    }
+
     /** Returns the latency up to which a failure is an error response rather than a timeout. */
     Duration promptFailure();
 

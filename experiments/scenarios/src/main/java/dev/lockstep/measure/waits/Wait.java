@@ -14,6 +14,9 @@ public final class Wait {
 
     static final int MIN_FAILURES_OF_KIND = 20;
 
+    /** Consecutive failures that are less likely than this are not attributed to chance. */
+    static final double NEGLIGIBLE = 1e-9;
+
     /** The minimum duration of a stall. It must also span {@link #MIN_STALL_INTERVALS} mean intervals between successes. */
     public static final long MIN_STALL_NANOS = 1_000_000_000;
 

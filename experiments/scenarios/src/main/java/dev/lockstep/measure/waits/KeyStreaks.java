@@ -1,0 +1,127 @@
+package dev.lockstep.measure.waits;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.OperationKind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Finds keys on which one kind of operation is never served, while it is on others. An operation is <em>unserved</em> if it fails or
+ * gets no prompt response. Outages and overload affect all keys alike, so the test is whether the overall failure rate explains how
+ * often the same keys were hit. A key has state only from an unserved operation to its next success.
+ */
+final class KeyStreaks {
+
+    /** A streak that is less likely than this leaves the check undecided. */
+    private static final double UNLIKELY = 1e-6;
+
+    private static final int MAX_KEYS = 100_000;
+
+    private final OperationKind kind;
+    private final Map<String, Streak> byKey = new LinkedHashMap<>();
+
+    /** The operations on any key that was unserved before. With many keys, no single one is used often enough. */
+    private Streak repeats = new Streak();
+
+    /** All unserved operations since such a key last recovered. With even more keys, none is used twice. */
+    private Streak unrecovered = new Streak();
+
+    private long served;
+    private long unserved;
+
+    KeyStreaks(OperationKind kind) {
+        this.kind = kind;
+    }
+
+    /** Consecutive unserved operations. Only one counts per success on another key, so that an outage counts once. */
+    final class Streak {
+        int count;
+        long firstNanos;
+        long lastNanos;
+        int lastClient;
+        String lastKey = "";
+
+        /** Whether all were error responses rather than timeouts. */
+        boolean isPrompt = true;
+
+        /** The probability of this count at the failure rate of all keys. */
+        double chance = 1;
+
+        private boolean hasSeveralKeys;
+        private int operations;
+        private long servedAtFirst;
+        private long unservedAtFirst;
+        private long servedAtLast = -1;
+
+        private void add(long timeNanos, int client, String key, boolean isRejection) {
+            if (operations++ == 0) {
+                firstNanos = timeNanos;
+                servedAtFirst = served;
+                unservedAtFirst = unserved - 1;
+                lastKey = key;
+            }
+            hasSeveralKeys |= !key.equals(lastKey);
+            isPrompt &= isRejection;
+            count += served > servedAtLast ? 1 : 0;
+            servedAtLast = served;
+            lastNanos = timeNanos;
+            lastClient = client;
+            lastKey = key;
+            if (count >= Wait.MIN_FAILURES) {
+                double failures = (double) (unserved - unservedAtFirst);
+                chance = StrictMath.pow(failures / (failures + (double) (served - servedAtFirst)), count);
+            }
+        }
+
+        String describe() {
+            return "no " + Wait.nameOf(kind) + " of key " + lastKey
+                    + (hasSeveralKeys ? " or of the other failing keys" : "")
+                    + " succeeded from " + DurationText.formatNanos(firstNanos) + " to "
+                    + DurationText.formatNanos(lastNanos)
+                    + " (" + operations + " failed or got no response, while " + (servedAtLast - servedAtFirst)
+                    + " succeeded on other keys)";
+        }
+    }
+
+    void served(AwaitedOperation operation) {
+        served++;
+        if (!byKey.isEmpty() && byKey.remove(keyOf(operation)) != null) {
+            repeats = new Streak();
+            unrecovered = new Streak();
+        }
+    }
+
+    /** Adds an unserved operation, and returns the streaks of earlier ones on its key that it extends. */
+    List<Streak> unserved(long timeNanos, AwaitedOperation operation, boolean isRejection) {
+        unserved++;
+        String key = keyOf(operation);
+        Streak ofKey = byKey.size() < MAX_KEYS ? byKey.computeIfAbsent(key, first -> new Streak()) : byKey.get(key);
+        unrecovered.add(timeNanos, operation.client, key, isRejection);
+        if (ofKey == null) {
+            return List.of();
+        } else if (ofKey.count > 0) {
+            repeats.add(timeNanos, operation.client, key, isRejection);
+        }
+        ofKey.add(timeNanos, operation.client, key, isRejection);
+        return ofKey.operations > 1 ? List.of(ofKey, repeats) : List.of();
+    }
+
+    /** Returns the current streaks that chance hardly explains. */
+    Stream<Streak> unlikely() {
+        return Stream.concat(byKey.values().stream(), Stream.of(repeats)).filter(streak -> streak.chance < UNLIKELY);
+    }
+
+    /** Returns the operations whose keys have not been seen to recover, if such operations still occur. */
+    Stream<Streak> unexamined() {
+        return Stream.of(unrecovered)
+                .filter(streak -> streak.count >= Wait.MIN_FAILURES
+                        && served - streak.servedAtLast < streak.servedAtLast - streak.servedAtFirst);
+    }
+
+    private static String keyOf(AwaitedOperation operation) {
+        return ((KeyValueOperation) operation.request).key();
+    }
+}
