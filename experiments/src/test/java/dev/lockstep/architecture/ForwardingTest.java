@@ -35,6 +35,7 @@ class ForwardingTest {
             "ExcusedCheck.observe",
             "RenewalLoad.observe",
             "RenewalLoad.start",
+            "KnownFailures$Guard.undecided",
             "UndecidedRuns.completed",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",

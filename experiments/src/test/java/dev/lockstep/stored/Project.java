@@ -77,7 +77,9 @@ public final class Project {
         PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         int exitCode = Lockstep.execute(words, stream, stream);
         String output = bytes.toString(StandardCharsets.UTF_8);
-        assertThat(exitCode).as("%s%n%s", command, output).isIn(0, 1);
+        // so few explored runs may leave a check undecided
+        boolean isUndecided = output.matches("(?s).*lockstep: (no run decided|nothing was checked).*");
+        assertThat(exitCode).as("%s%n%s", command, output).isIn(isUndecided ? List.of(2) : List.of(0, 1));
         return output;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.results.RequiredChecks;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,6 @@ public record Hunt(
         return new CheckSummary(
                 counts,
                 List.of(new CheckSummary.Total(
-                        "earlier runs", counts, null, "", "the outcomes of their checks were not stored")));
+                        RequiredChecks.UNRECORDED, counts, null, "", "the outcomes of their checks were not stored")));
     }
 }

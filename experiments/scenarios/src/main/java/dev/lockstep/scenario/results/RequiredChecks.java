@@ -7,6 +7,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import java.util.List;
@@ -17,8 +18,14 @@ import java.util.function.Predicate;
 @Internal
 public record RequiredChecks(Scenario scenario, CheckSummary summary) {
 
+    /** Stands for the checks of runs whose release stored no outcomes. They may have decided any check. */
+    public static final String UNRECORDED = "earlier runs";
+
     /** Returns why an exploration has no verdict: no check ever passed, or one that is enabled never did. */
     public Optional<String> whyNoVerdict() {
+        if (summary.checks().stream().anyMatch(check -> check.name().equals(UNRECORDED))) {
+            return Optional.empty();
+        }
         boolean hasChecked = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0
                         || (isAboutKnownFailure(check) && check.runs().undecided() > 0));
@@ -35,13 +42,13 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
         return names.isEmpty() ? Optional.empty() : Optional.of("no run decided " + String.join(", ", names));
     }
 
-    /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. */
+    /** A check that did not run matters only if the scenario enables it. So does recovery, which exploration adds. A generated run omits linearizability only if the user has not requested it. */
     public boolean isEnabled(Total check) {
         Checks asked = scenario.checks();
         boolean isUndecided = check.runs().undecided() > 0 && !passesUnlisted(check);
         return switch (check.name()) {
             case Recovery.NAME -> asked.recovery() != null;
-            case LinearizableClients.NAME -> asked.linearizability() || isUndecided;
+            case LinearizableClients.NAME -> (asked.linearizability() && !NotEnabled.inEveryRun(check)) || isUndecided;
             default -> isUndecided || ApplicationChecks.names(scenario).contains(check.name());
         };
     }
