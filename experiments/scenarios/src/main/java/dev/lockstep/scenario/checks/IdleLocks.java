@@ -32,6 +32,7 @@ final class IdleLocks {
     private static final class Usage {
         private final BitSet holders = new BitSet();
         private boolean isReused;
+private boolean hasChangedHands;
         private boolean isHeld;
         private boolean isReleased;
         private boolean isFinished;
@@ -54,6 +55,7 @@ final class IdleLocks {
         Usage lock = locks.computeIfAbsent(name, absent -> new Usage());
         lock.isReused |= lock.holders.get(node);
         lock.holders.set(node);
+lock.hasChangedHands |= isHandover;
         lock.isHeld = true;
         lock.isFinished = false;
         if (isHandover || running(lock) == 1) {
@@ -116,7 +118,7 @@ final class IdleLocks {
         String reason = lock + (idle.size() > 1 ? ", one of " + idle.size() + " idle locks," : "")
                 + " has not changed hands since " + ApplicationChecks.time(first.movedNanos)
                 + (first.isHeld ? ", and is still held" : ", although it is free")
-                + "; if nobody waits for it, let its users exit or keep competing";
+                + "; if no node waits for it, let its users exit or keep competing";
         suspicions.raise(
                 new Undecided(MutualExclusion.NAME, lock, 0, reason),
                 suspicions.fullLength(),
@@ -133,10 +135,10 @@ final class IdleLocks {
                 && !isLeadership(lock);
     }
 
-    /** Returns whether a lock is held, and earlier faults account for all of its releases. */
+    /** Returns whether a later holder has the lock, and earlier faults account for all of its releases. */
     private boolean isLeadership(Usage lock) {
         return lock.isHeld
-                && (lock.releases == 0
+                && lock.hasChangedHands && (lock.releases == 0
                         || (faults.startsBefore(lock.firstReleaseNanos + 1)
                                         .findAny()
                                         .isPresent()

@@ -68,7 +68,8 @@ class ApplicationChecksTest {
             1s 0 acquired; 3s 1 acquired | {kill: {node: 2, at: 2s}} | FAILED | no event released
             1s 0 acquired; 2s 0 acquired; 3s 0 released; 4s 2 released; 29900ms 1 acquired | | PASSED |
             1s 0 acquired; 2s 1 released; 3s 1 acquired | | FAILED | two holders
-            1s 0 acquired lock=a; 2s 1 acquired lock=b; 3s 0 released lock=a; 29900ms 1 acquired lock=a | | PASSED | 1 of the locks had no second holder
+            1s 0 acquired lock=a; 2s 1 acquired lock=b; 3s 0 released lock=a; 29900ms 1 acquired lock=a | | UNDECIDED | lock b has not changed hands since 2s
+            1s 0 acquired lock=a; 3s 0 released lock=a; 29800ms 1 acquired lock=b; 29900ms 1 acquired lock=a | | PASSED | 1 of the locks had no second holder
             1s 0 acquired lock=a; 2s 0 released lock=b; 3s 1 acquired lock=a | | FAILED | lock a has two
             1s 0 acquired holder=x; 2s 0 acquired holder=y | | FAILED | node 0 (y)
             1s 0 acquired; 2s 0 released; 3s 0 acquired | | UNDECIDED | no lock had a second holder
