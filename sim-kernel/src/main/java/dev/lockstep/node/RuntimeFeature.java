@@ -93,6 +93,9 @@ public enum RuntimeFeature {
 
     /** The final reads continue after a key that cannot be read, and for long enough to confirm that. */
     INDEPENDENT_FINAL_READS(6),
+
+    /** {@code checks.undecided} in a file does not keep exploration from generating rounds and permanent faults. */
+    FULL_EXPLORATION_OF_STRICT_FILES(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

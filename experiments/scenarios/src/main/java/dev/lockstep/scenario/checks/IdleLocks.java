@@ -32,7 +32,7 @@ final class IdleLocks {
     private static final class Usage {
         private final BitSet holders = new BitSet();
         private boolean isReused;
-private boolean hasChangedHands;
+        private boolean hasChangedHands;
         private boolean isHeld;
         private boolean isReleased;
         private boolean isFinished;
@@ -55,7 +55,7 @@ private boolean hasChangedHands;
         Usage lock = locks.computeIfAbsent(name, absent -> new Usage());
         lock.isReused |= lock.holders.get(node);
         lock.holders.set(node);
-lock.hasChangedHands |= isHandover;
+        lock.hasChangedHands |= isHandover;
         lock.isHeld = true;
         lock.isFinished = false;
         if (isHandover || running(lock) == 1) {
@@ -138,7 +138,8 @@ lock.hasChangedHands |= isHandover;
     /** Returns whether a later holder has the lock, and earlier faults account for all of its releases. */
     private boolean isLeadership(Usage lock) {
         return lock.isHeld
-                && lock.hasChangedHands && (lock.releases == 0
+                && lock.hasChangedHands
+                && (lock.releases == 0
                         || (faults.startsBefore(lock.firstReleaseNanos + 1)
                                         .findAny()
                                         .isPresent()

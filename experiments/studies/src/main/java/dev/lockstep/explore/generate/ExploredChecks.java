@@ -4,6 +4,7 @@ import dev.lockstep.data.Comparators;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Checks;
@@ -69,8 +70,10 @@ final class ExploredChecks {
         this.base = base;
         this.requested = base.checks();
 
-        this.endsQuietly =
-                requested.undecided() != null || PINS_OF_QUIET_RUNS.stream().anyMatch(pins::has);
+        boolean appliesToEveryRun = pins.fixes("checks.undecided")
+                || !RuntimeFeature.FULL_EXPLORATION_OF_STRICT_FILES.isIn(base.effectiveRevision());
+        this.endsQuietly = (requested.undecided() != null && appliesToEveryRun)
+                || PINS_OF_QUIET_RUNS.stream().anyMatch(pins::has);
 
         // a file can disable linearizability only if it is presumed, that is, if the protocol reports no execution
         // order
@@ -99,7 +102,7 @@ final class ExploredChecks {
     }
 
     /**
-     * Returns whether an undecided check counts as a failure, in which case every run must allow all checks to be
+     * Returns whether an undecided check counts as a failure, in which case every run that ends quietly must allow all checks to be
      * decided.
      */
     boolean mustBeDecided() {
@@ -161,7 +164,12 @@ final class ExploredChecks {
     Checks withoutDeadlines() {
         Checks checks = RecordCopy.with(RecordCopy.with(asWritten(), "recovery", null), "synchronousHop", null)
                 .withLiveness(null);
-        return watchdog == null ? checks : checks.withoutWatchdog();
+        return reportingUndecided(watchdog == null ? checks : checks.withoutWatchdog());
+    }
+
+    /** A run that ends under load may be undecided because of how it was generated. */
+    private static Checks reportingUndecided(Checks checks) {
+        return RecordCopy.with(checks, "undecided", null);
     }
 
     /**
@@ -289,7 +297,9 @@ final class ExploredChecks {
         // optional: whether progress is required depends on the leader and membership that the run ends up with
         Liveness liveness = new Liveness(healed, within, true);
         if (ending == Ending.LOADED) {
-            return new Plan(complete.checks().withLiveness(liveness), Comparators.max(complete.horizon(), within));
+            return new Plan(
+                    reportingUndecided(complete.checks()).withLiveness(liveness),
+                    Comparators.max(complete.horizon(), within));
         }
 
         // a stall may begin some time after the healing

@@ -53,6 +53,16 @@ class ExploredChecksTest {
                 });
     }
 
+    @Test
+    void aFileThatFailsUndecidedRunsIsStillExploredUnderLoad() {
+        String yaml = "{protocol: raft, nodes: 3, checks: {undecided: FAIL}}";
+
+        assertThat(Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 20)))
+                .extracting(Scenario::checks)
+                .anyMatch(checks -> checks.liveness() != null)
+                .allMatch(checks -> (checks.liveness() == null) == (checks.undecided() != null));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
