@@ -96,6 +96,8 @@ public enum RuntimeFeature {
 
     /** {@code checks.undecided} in a file does not keep exploration from generating rounds and permanent faults. */
     FULL_EXPLORATION_OF_STRICT_FILES(6),
+    /** A memory limit is inspected every second and at the end, and counts the content of every JDK object. */
+    COMPLETE_MEMORY_LIMITS(6),
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

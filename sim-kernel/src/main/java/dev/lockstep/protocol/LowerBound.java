@@ -9,7 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A right-censored value of a metric: the run ended before the wait that it measures, so the true value is higher. A
+ * A right-censored value of a metric: the run ended before the wait that it measures, or could not read all of a state,
+ * so the true value is higher. A
  * {@link Measure} reports it like any other number. It meets no upper bound.
  */
 @Internal

@@ -8,6 +8,7 @@ import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.realtime.RealTimeHost;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -19,27 +20,34 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a class contributes to the size of an instance. JDK classes are never read by reflection.
+ * What a class contributes to the size of an instance.
  *
  * @param primitiveBytes the size of its primitive fields
  * @param references its readable reference fields, by name
  * @param statics the same for its static fields; none for a guest's class, which must not be initialized from outside
+ * @param closedReferences the getters of its {@link ClosedFields}; null if some of its content cannot be read
  * @param hasJdkContent whether the methods of a JDK class can read its content without running other code
  * @param isJdkView whether it is nested in a JDK class, and may therefore forward to another collection
  * @param isHost whether it belongs to the host or the JVM, so that no traversal enters it
  * @param isOutsideNodes whether nodes refer to it without owning it
+ * @param isOfJvm whether it is a JDK object that all nodes share, such as a charset
+ * @param isDecorator whether it is a protocol's own wrapper of its context or storage
  */
 record ClassLayout(
         long primitiveBytes,
         List<Field> references,
         List<Field> statics,
+        @Nullable List<MethodHandle> closedReferences,
         boolean hasJdkContent,
         boolean isJdkView,
         boolean isBox,
         boolean isHost,
-        boolean isOutsideNodes) {
+        boolean isOutsideNodes,
+        boolean isOfJvm,
+        boolean isDecorator) {
 
     private static final String THREAD_RUNTIME = "dev.lockstep.threads.";
     private static final List<Class<?>> HOST_TYPES =
@@ -57,7 +65,7 @@ record ClassLayout(
             try {
                 return inspect(type);
             } catch (LinkageError missingDependency) {
-                return new ClassLayout(0, List.of(), List.of(), false, false, false, false, false);
+                return new ClassLayout(0, List.of(), List.of(), null, false, false, false, false, false, false, false);
             }
         }
     };
@@ -91,6 +99,7 @@ record ClassLayout(
                 primitiveBytes + (isConcrete ? jdkFieldBytes(base) : 0),
                 references(fields, false),
                 isGuest(type) || type.isHidden() ? List.of() : references(fields, true),
+                isAny(HOST_TYPES, type) ? List.of() : ClosedFields.gettersOf(type),
                 // the collector decides what a weak map contains
                 isConcrete && !overridesReads && !WeakHashMap.class.isAssignableFrom(base),
                 isJdk(type) && type.getName().contains("$") && !type.getName().contains("ImmutableCollections"),
@@ -98,7 +107,10 @@ record ClassLayout(
                 isAny(HOST_TYPES, type) || type.getPackageName().equals(RealTimeHost.class.getPackageName()),
                 isAny(SHARED_TYPES, type)
                         || isThreadRuntime(type)
-                        || type.getName().startsWith("org.slf4j."));
+                        || type.getName().startsWith("org.slf4j."),
+                ClosedFields.belongsToJvm(type),
+                isAny(List.of(NodeContext.class, Storage.class), type)
+                        && !type.getName().startsWith("dev.lockstep."));
     }
 
     private static List<Field> references(List<Field> fields, boolean areStatic) {

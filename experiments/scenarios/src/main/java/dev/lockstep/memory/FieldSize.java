@@ -37,6 +37,7 @@ public final class FieldSize {
     private @Nullable Class<?> type;
     private long votes;
     private boolean holdsRecords;
+    private @Nullable String unread;
 
     FieldSize() {
         this(null, new Object(), "");
@@ -106,6 +107,22 @@ public final class FieldSize {
             type = referenced;
         }
         votes += referenced == type ? 1 : -1;
+    }
+
+    /** Records that the content of an object at this path is not counted. */
+    void cannotRead(Class<?> content) {
+        omits(field() + " (" + content.getName() + ")");
+    }
+
+    void omits(String part) {
+        if (root.unread == null) {
+            root.unread = part;
+        }
+    }
+
+    /** Describes the first part of the state that is not counted. If there is one, the size is a lower bound. */
+    public Optional<String> unread() {
+        return Optional.ofNullable(root.unread).map(part -> part + " cannot be read");
     }
 
     List<FieldSize> children() {

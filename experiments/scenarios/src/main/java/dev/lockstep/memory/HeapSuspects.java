@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the heap of a run on real threads from probe to probe, to name the classes and fields that grow. It subtracts
- * what grows by design: the state of checks and metrics, the nodes' storage and the workload's data.
+ * what grows by design: the state of checks and metrics, the nodes' storage and the workload's data. Any other object that a node
+ * holds is the node's, even if a check also refers to it.
  */
 public final class HeapSuspects implements HeapInspector {
 
@@ -38,7 +39,6 @@ public final class HeapSuspects implements HeapInspector {
     private final SortedMap<Integer, SizeHistory> nodes = new TreeMap<>();
     private final Map<Integer, Integer> identities = new HashMap<>();
     private final SizeHistory shared = new SizeHistory();
-    private @Nullable NodeSizes sizes;
 
     public HeapSuspects(Object protocol) {
         this.protocol = protocol;
@@ -50,12 +50,16 @@ public final class HeapSuspects implements HeapInspector {
         Map<String, Long> rest = new HashMap<>(heap.bytesByClass());
         ObjectGraph retained = new ObjectGraph(layout, Node.class::isInstance)
                 .reportingTo((name, bytes) -> rest.merge(name, -bytes, Long::sum));
-        heap.observers().forEach(observer -> retained.add("", observer));
+
         for (NodeProcess process : heap.processes()) {
             retained.add("", process.storage());
             workloadData(layout, process.node()).forEach(data -> retained.add("", data));
         }
-        sampleNodes(layout, heap);
+        // each object belongs to the first that reaches it: the storage and data, a node, or a check
+        if (retained.measure(heap.mayContinue()).isEmpty() || !sampleNodes(layout, heap, retained)) {
+            return OptionalLong.empty();
+        }
+        heap.observers().forEach(observer -> retained.add("", observer));
         List.of(times, classes, nodes, shared).forEach(own -> retained.add("", own));
         Optional<FieldSize> total = retained.measure(heap.mayContinue());
         if (total.isEmpty()) {
@@ -85,23 +89,33 @@ public final class HeapSuspects implements HeapInspector {
         return found;
     }
 
-    private void sampleNodes(HeapLayout layout, Heap heap) {
-        NodeSizes meter = sizes == null ? new NodeSizes(layout) : sizes;
-        sizes = meter;
-        for (int id = 0; id < Math.min(MAX_NODES, heap.processes().size()); id++) {
+    /** Measures the nodes, excludes their objects from the retained ones, and returns false if it had to stop. */
+    private boolean sampleNodes(HeapLayout layout, Heap heap, ObjectGraph retained) {
+        NodeSizes meter = new NodeSizes(layout).reportingTo(retained::exclude);
+        for (int id = 0; id < heap.processes().size(); id++) {
             NodeProcess process = heap.processes().get(id);
             Node node = process.node();
             if (node != null) {
-                // the identity hash shows a restart without retaining the old node
-                Integer identity = System.identityHashCode(node);
-                if (!identity.equals(identities.put(id, identity))) {
-                    nodes.remove(id);
+                Optional<FieldSize> fields = meter.of(node, process.storage());
+                if (!heap.mayContinue().test(retained.objects().size())) {
+                    return false;
                 }
-                SizeHistory history = nodes.computeIfAbsent(id, key -> new SizeHistory());
-                meter.of(node, process.storage()).ifPresent(fields -> history.add(heap.nanos(), fields));
+                if (id < MAX_NODES && fields.isPresent()) {
+                    historyOf(id, node).add(heap.nanos(), fields.get());
+                }
             }
         }
         meter.ofShared(protocol).ifPresent(fields -> shared.add(heap.nanos(), fields));
+        return true;
+    }
+
+    private SizeHistory historyOf(int id, Node node) {
+        // the identity hash shows a restart without retaining the old node
+        Integer identity = System.identityHashCode(node);
+        if (!identity.equals(identities.put(id, identity))) {
+            nodes.remove(id);
+        }
+        return nodes.computeIfAbsent(id, key -> new SizeHistory());
     }
 
     /**

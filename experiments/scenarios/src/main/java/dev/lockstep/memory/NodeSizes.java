@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the nodes of one run. Not thread-safe. */
@@ -32,15 +34,33 @@ public final class NodeSizes {
 
     private final HeapLayout layout;
     private final Set<Class<?>> classes = Sets.newIdentityHashSet();
+    private final boolean readsClosedFields;
+    private Consumer<Set<Object>> listener = objects -> {};
     private long work;
 
-    /** Creates an instance whose sizes are the same on every JVM. */
+    /** Creates an instance whose sizes do not depend on the options of the JVM. */
     public NodeSizes() {
         this(HeapLayout.MODEL);
     }
 
     NodeSizes(HeapLayout layout) {
+        this(layout, true);
+    }
+
+    private NodeSizes(HeapLayout layout, boolean readsClosedFields) {
         this.layout = layout;
+        this.readsClosedFields = readsClosedFields;
+    }
+
+    /** Returns an instance that sees no content in most JDK objects, as the memory limits of older revisions do. */
+    public static NodeSizes withoutClosedFields() {
+        return new NodeSizes(HeapLayout.MODEL, false);
+    }
+
+    /** Passes on the objects that each measurement reaches. */
+    NodeSizes reportingTo(Consumer<Set<Object>> reached) {
+        listener = reached;
+        return this;
     }
 
     /** Returns whether an object is the built-in store, whose size the workload decides. */
@@ -60,7 +80,8 @@ public final class NodeSizes {
      * @param storage the node's storage, whose records grow by design; null if that is of no interest
      */
     public Optional<FieldSize> of(Node node, @Nullable Storage storage) {
-        ObjectGraph graph = graph().withData(NodeSizes::isWorkloadData, storage == null ? Set.of() : records(storage));
+        ObjectGraph graph = graph(this::isOutsideNode)
+                .withData(NodeSizes::isWorkloadData, storage == null ? Set.of() : records(storage));
         Object state = NodeWrapper.unwrap(node);
         if (state != null) {
             graph.add("", state);
@@ -71,6 +92,10 @@ public final class NodeSizes {
         }
         Optional<FieldSize> sizes = graph.measure(references -> references < MAX_REFERENCES);
         work += graph.work();
+        listener.accept(graph.objects());
+        if (statics != null) {
+            sizes.ifPresent(fields -> fields.omits("the local variables of its threads"));
+        }
         if (storage != null && statics == null) {
             graph.objects().forEach(object -> classes.add(object.getClass()));
         }
@@ -83,7 +108,8 @@ public final class NodeSizes {
      * {@link #work}, because it depends on earlier runs.
      */
     public Optional<FieldSize> ofShared(Object protocol) {
-        ObjectGraph graph = graph();
+        ObjectGraph graph = graph(object -> !(object instanceof Enum<?>)
+                && ClassLayout.of(object.getClass()).isOutsideNodes());
         graph.add(protocol.getClass().getSimpleName(), protocol);
         classes.add(protocol.getClass());
         SortedSet<Field> statics = new TreeSet<>(Comparator.comparing(Field::toString));
@@ -93,7 +119,9 @@ public final class NodeSizes {
                 statics.addAll(ClassLayout.of(type.getNestHost()).statics());
             }
             statics.forEach(graph::addStatic);
-            return graph.measure(references -> references < MAX_REFERENCES);
+            Optional<FieldSize> sizes = graph.measure(references -> references < MAX_REFERENCES);
+            listener.accept(graph.objects());
+            return sizes;
         } catch (RuntimeException | LinkageError unreadable) {
             return Optional.empty();
         }
@@ -104,9 +132,16 @@ public final class NodeSizes {
         return work;
     }
 
-    private ObjectGraph graph() {
-        return new ObjectGraph(
-                layout, object -> ClassLayout.of(object.getClass()).isOutsideNodes());
+    private ObjectGraph graph(Predicate<Object> isBoundary) {
+        ObjectGraph graph = new ObjectGraph(layout, isBoundary);
+        return readsClosedFields ? graph.withClosedFields() : graph;
+    }
+
+    private boolean isOutsideNode(Object object) {
+        if (object instanceof Enum<?> constant) {
+            classes.add(constant.getDeclaringClass()); // its fields are static state
+        }
+        return ClassLayout.of(object.getClass()).isOutsideNodes();
     }
 
     private Set<Object> records(Storage storage) {

@@ -4,16 +4,19 @@ import com.google.common.collect.Sets;
 import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.ConcurrentModificationException;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +49,7 @@ final class ObjectGraph {
     private Set<Object> stored = Set.of();
     private ObjLongConsumer<String> byClass = (name, bytes) -> {};
     private boolean readsViews = true;
+    private boolean readsClosedFields;
     private boolean holdsStored;
     private long work;
 
@@ -77,6 +81,17 @@ final class ObjectGraph {
     ObjectGraph withoutViews() {
         readsViews = false;
         return this;
+    }
+
+    /** Also reads {@link ClosedFields}. Otherwise, only the JDK's collections, holders and plain buffers have content. */
+    ObjectGraph withClosedFields() {
+        readsClosedFields = true;
+        return this;
+    }
+
+    /** Omits these objects, and all that only they refer to, unless they are already counted. */
+    void exclude(Set<Object> objects) {
+        seen.addAll(objects);
     }
 
     /** Adds a root, even if it is a boundary. An empty name adds its fields directly. */
@@ -122,15 +137,21 @@ final class ObjectGraph {
     }
 
     private void follow(@Nullable Object object, FieldSize path) {
-        if (object == null) {
-            return;
+        if (object != null && enqueue(object, path)) {
+            path.refersTo(object.getClass());
         }
+    }
+
+    /** Counts an object unless it is beyond the boundary, and returns whether it is within. */
+    private boolean enqueue(Object object, FieldSize path) {
         work++;
         ClassLayout shape = ClassLayout.of(object.getClass());
-        if (shape.isHost() || isBoundary.test(object)) {
-            return;
+        boolean isOutside = shape.isHost() || isBoundary.test(object);
+        if (readsClosedFields
+                ? (isOutside && !shape.isDecorator()) || shape.isOfJvm() || isConsole(object)
+                : isOutside) {
+            return false;
         }
-        path.refersTo(object.getClass());
         boolean isStored = !path.isData() && !shape.isBox() && stored.contains(object);
         holdsStored |= isStored;
         if (shape.isBox() && layout.isModel()) {
@@ -139,6 +160,12 @@ final class ObjectGraph {
             pending.add(object);
             pendingPaths.add(isData.test(object) ? path.data() : isStored ? path.records() : path);
         }
+        return true;
+    }
+
+    @SuppressWarnings({"ReferenceEquality", "SystemOut"}) // nothing is printed
+    private static boolean isConsole(Object object) {
+        return object == System.out || object == System.err;
     }
 
     private void visit(Object object, FieldSize path) {
@@ -161,8 +188,36 @@ final class ObjectGraph {
                 follow(part, path.child(field, field.getName()));
             }
         }
+        if (readsClosedFields && !hasModeledContent(object, shape)) {
+            path.add(bytes, 1);
+            visitClosedFields(object, shape, path);
+            return;
+        }
         boolean isReadable = shape.hasJdkContent() && (readsViews || !shape.isJdkView());
         path.add(bytes, isReadable && visitContent(object, shape, path) ? 0 : 1);
+    }
+
+    /** Returns whether the size of a JDK object follows from its elements, and is therefore the same on every JDK. */
+    private static boolean hasModeledContent(Object object, ClassLayout shape) {
+        if (!shape.hasJdkContent() || shape.isJdkView()) {
+            return false;
+        }
+        if (object instanceof ByteBuffer buffer) {
+            return buffer.isDirect(); // a slice on the heap retains its whole array
+        }
+        return (ClassLayout.isJdk(object.getClass()) && bufferBytes(object) >= 0)
+                || object instanceof Map<?, ?>
+                || object instanceof Collection<?>;
+    }
+
+    /** The fields add no step to the path, because their names mean nothing to the node's author. */
+    private void visitClosedFields(Object object, ClassLayout shape, FieldSize path) {
+        List<MethodHandle> getters = shape.closedReferences();
+        if (getters == null) {
+            path.cannotRead(object.getClass());
+        } else if (!getters.isEmpty()) {
+            ClosedFields.read(getters, object, part -> enqueue(part, path));
+        }
     }
 
     private void visitArray(Object array, FieldSize path) {
@@ -272,6 +327,11 @@ final class ObjectGraph {
                 used += element == 0 ? 0 : 1;
             }
             return used;
+        } else if (array instanceof char[] text) {
+            return CharBuffer.wrap(text)
+                    .chars()
+                    .filter(character -> character != 0)
+                    .count();
         } else if (array instanceof int[] numbers) {
             return Arrays.stream(numbers).filter(number -> number != 0).count();
         } else if (array instanceof long[] numbers) {

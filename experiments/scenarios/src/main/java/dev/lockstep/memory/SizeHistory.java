@@ -90,8 +90,8 @@ public final class SizeHistory {
     /** Returns the fields that grow at a steady rate, fastest first, except for those that grow by design. */
     public List<Growth> steadyGrowth() {
         return find(series -> !series.isData
-                && (trend(series, Point::items).risesSteadily()
-                        || trend(series, Point::ownBytes).risesSteadily()));
+                && (trend(series, Point::items).endsInSteadyRise()
+                        || trend(series, Point::ownBytes).endsInSteadyRise()));
     }
 
     /** Returns the fields that grow from block to block, at any rate. */
@@ -103,10 +103,21 @@ public final class SizeHistory {
 
     /** Returns the other fields that still grow at the end, in steps, ever more slowly or only lately. Requires {@link Trend#MIN_VALUES}. */
     public List<Growth> unsettledGrowth() {
-        return find(series -> {
-            Trend own = trend(series, Point::ownBytes);
-            return !series.isData && (own.isUnsettled() || own.rises() || own.risesLately());
-        });
+        return find(series -> !series.isData && isUnsettled(series));
+    }
+
+    private boolean isUnsettled(Series series) {
+        Trend own = trend(series, Point::ownBytes);
+        return own.isUnsettled()
+                || own.rises()
+                || own.risesLately()
+                || (own.lateGain() >= RESOLUTION_BYTES && own.gainsRepeatedly());
+    }
+
+    /** Returns the fields that end larger than they were in the first half, even by one step, except for the workload's data. */
+    public List<Growth> lateGrowth() {
+        return find(series -> (!series.isData || series.holdsRecords)
+                && trend(series, Point::ownBytes).lateGain() >= RESOLUTION_BYTES);
     }
 
     /** Returns the workload's data that grows. */
@@ -118,8 +129,7 @@ public final class SizeHistory {
 
     /** Returns the fields that grow by objects which are also in storage. */
     public List<Growth> storedGrowth() {
-        return find(
-                series -> series.holdsRecords && trend(series, Point::ownBytes).rises());
+        return find(series -> series.holdsRecords && isUnsettled(series));
     }
 
     /** Returns the slowest leak that shows in a field whose size is otherwise constant, in bytes per minute. */
@@ -154,11 +164,11 @@ public final class SizeHistory {
 
     private void find(Series series, Predicate<Series> matches, List<Growth> found) {
         Trend total = trend(series, Point::totalBytes);
-        if (total.growth() >= RESOLUTION_BYTES && matches.test(series)) {
+        if (Math.max(total.growth(), total.lateGain()) >= RESOLUTION_BYTES && matches.test(series)) {
             found.add(new Growth(
                     series.field.isEmpty() ? "the node itself" : series.field,
                     series.elementClass,
-                    total.growthPerMinute(),
+                    total.growth() >= RESOLUTION_BYTES ? total.growthPerMinute() : total.lateGain() / total.minutes(),
                     trend(series, Point::items).growthPerMinute(),
                     total.last(),
                     total.rises()));

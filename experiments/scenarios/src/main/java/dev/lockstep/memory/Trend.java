@@ -62,6 +62,33 @@ public final class Trend {
         return true;
     }
 
+    /** Returns by how much the last values exceed all of the first half, or 0 if that is less than the size varied before. */
+    long lateGain() {
+        int count = values.length;
+        long gain = lowest(count - 2, count) - highest(0, count / 2);
+        return gain >= highest(first, count / 2) - lowest(first, count / 2) ? gain : 0;
+    }
+
+    /** Returns whether each of the last two quarters ends above all that preceded it. A buffer that was enlarged once does not. */
+    boolean gainsRepeatedly() {
+        int count = values.length;
+        int split = count - count / 4;
+        return lowest(split - 2, split) > highest(0, count / 2) && lowest(count - 2, count) > highest(0, split);
+    }
+
+    /** Returns whether the whole series rises steadily, or its second half does, beyond all earlier values. */
+    boolean endsInSteadyRise() {
+        return risesSteadily()
+                || (values.length >= 2 * MIN_VALUES
+                        && lateGain() > 0
+                        && from(values.length / 2).risesSteadily());
+    }
+
+    private Trend from(int index) {
+        return new Trend(
+                Arrays.copyOfRange(nanos, index, values.length), Arrays.copyOfRange(values, index, values.length));
+    }
+
     /** Returns whether the size is far above all earlier ones at the middle, and again at the end. */
     boolean isUnsettled() {
         int count = values.length;
@@ -73,8 +100,7 @@ public final class Trend {
     boolean risesLately() {
         int count = values.length;
         int from = count - count / 4;
-        return lowest(count - 2, count) > highest(0, from)
-                && new Trend(Arrays.copyOfRange(nanos, from, count), Arrays.copyOfRange(values, from, count)).rises();
+        return lowest(count - 2, count) > highest(0, from) && from(from).rises();
     }
 
     /** Returns the growth of the floor, which is negative if it falls. */

@@ -3,7 +3,9 @@ package dev.lockstep.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.memory.LeakyProtocol.Keeps;
+import dev.lockstep.node.Node;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProgressListener;
@@ -71,6 +73,30 @@ class LeakCheckTest {
     }
 
     @Test
+    void aProtocolWithoutOperationsIsSampled() {
+        assertVerdict(
+                Scenario.fromYaml("{protocol: swim, nodes: 4, duration: 5m, checks: {leaks: true}}"),
+                CheckStatus.PASSED,
+                "");
+    }
+
+    @Test
+    void aRepeatDoesNotClearTheLeakOfADecorator() {
+        Node leaky;
+        try (Simulation other = Runner.prepare(scenario(Keeps.TEXT), 1).simulation()) {
+            other.runUntil(1);
+            leaky = other.node(0);
+        }
+        Run run = Runner.prepare(
+                scenario(Keeps.NOTHING, "nodes=1"),
+                1,
+                List.of(),
+                node -> leaky.getClass().isInstance(node) ? leaky : node);
+
+        assertThat(leaks(run.execute(ProgressListener.NONE).checks()).status()).isEqualTo(CheckStatus.UNDECIDED);
+    }
+
+    @Test
     void aPassStatesTheSmallestVisibleLeak() {
         assertVerdict(scenario(Keeps.NOTHING), CheckStatus.PASSED, "no field grows by more than 6");
     }
@@ -91,13 +117,14 @@ class LeakCheckTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("slow")
     void aNodeThatIsNotSampledPreventsAPass() {
         assertVerdict(scenario(Keeps.TICKS_OF_NODE_40, "nodes=41"), CheckStatus.FAILED, " 40, ticks");
         assertVerdict(scenario(Keeps.NOTHING, "clients=65"), CheckStatus.UNDECIDED, "only 66 of 67 nodes");
     }
 
     @ParameterizedTest
+    @Tag("ci")
     @ValueSource(booleans = {true, false})
     void aRunIsNotAccusedOfWhatAConcurrentOneLeaks(boolean isOtherChecked) throws Exception {
         RunResult alone = Runner.run(scenario(Keeps.NOTHING), 1);
@@ -115,8 +142,8 @@ class LeakCheckTest {
     }
 
     @ParameterizedTest
-    @Tag("ci")
-    @CsvSource({"2h, PASSED", "32m, UNDECIDED", "28m, UNDECIDED"})
+    @Tag("slow")
+    @CsvSource({"2h, PASSED", "20m, PASSED", "8m, UNDECIDED"})
     void aCacheThatBecomesFullIsNotAccused(String duration, CheckStatus status) {
         assertVerdict(scenario(Keeps.CACHE, "duration=" + duration), status, "");
     }
@@ -135,6 +162,7 @@ class LeakCheckTest {
     }
 
     @ParameterizedTest
+    @Tag("ci")
     @ValueSource(ints = {150, 300, 600, 1200, 2400, 5000})
     void aStoreIsNotAccusedAtAnyStageOfFilling(int keys) {
         Scenario scenario = scenario(Keeps.STORE, "workload.openLoop.operations.keys.count=" + keys);
@@ -147,27 +175,24 @@ class LeakCheckTest {
     }
 
     @Test
-    void growthDuringAFaultIsNotAccused() {
+    void growthThatOutlastsAFaultIsALeak() {
         assertVerdict(
                 scenario(Keeps.CHAIN, "faults=[{slow: {node: 0, at: 10s, cpuFactor: 2}}]"),
-                CheckStatus.UNDECIDED,
-                "a fault is active");
+                CheckStatus.FAILED,
+                "in a repeat of the run with duration=20m");
     }
 
     @Test
     void aRestartDoesNotHideALeak() {
         String restart = "faults=[{crash: {node: 1, at: 270s, restartAfter: 1s}}]";
         assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, restart), CheckStatus.FAILED, "ticks");
-        assertVerdict(
-                scenario(Keeps.TICKS_OF_ONE_NODE, restart.replace("270s", "150s")),
-                CheckStatus.UNDECIDED,
-                "without a restart");
+        assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, restart.replace("270s", "150s")), CheckStatus.FAILED, "ticks");
         assertVerdict(scenario(Keeps.NOTHING, restart), CheckStatus.PASSED, "");
     }
 
     @Test
     void aLeakThatBeginsLateDoesNotPass() {
-        assertVerdict(scenario(Keeps.LATE_TICKS), CheckStatus.UNDECIDED, "ticks (Receipt)");
+        assertVerdict(scenario(Keeps.LATE_TICKS), CheckStatus.FAILED, "ticks (Receipt)");
     }
 
     @Test
@@ -186,7 +211,7 @@ class LeakCheckTest {
     @Test
     void aRisingLoadIsUndecided() {
         assertVerdict(
-                scenario(Keeps.CHAIN, "workload.openLoop.rate={ramp: {from: 1, to: 10, over: 5m}}"),
+                scenario(Keeps.CHAIN, "workload.openLoop.rate={ramp: {from: 1, to: 10, over: 20m}}"),
                 CheckStatus.UNDECIDED,
                 "not steady");
     }

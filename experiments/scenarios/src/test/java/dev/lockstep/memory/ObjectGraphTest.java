@@ -3,12 +3,15 @@ package dev.lockstep.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Value;
+import java.lang.ref.SoftReference;
+import java.security.MessageDigest;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class ObjectGraphTest {
@@ -74,5 +77,28 @@ class ObjectGraphTest {
         List<Object> lists = new ArrayList<>(List.of(new Trap(), Collections.unmodifiableList(new Trap())));
 
         assertThat(bytes(graph().withoutViews(), lists)).isPositive();
+    }
+
+    @Test
+    void wrappersAreReadWithoutCallingWhatTheyWrap() {
+        Object wrappers = List.of(
+                Collections.unmodifiableList(new Trap()),
+                Collections.unmodifiableSet(new TreeMap<>(Map.of(1, new byte[1 << 20])).keySet()));
+
+        assertThat(bytes(graph().withClosedFields(), wrappers)).isGreaterThan(1 << 20);
+    }
+
+    @Test
+    void whatTheJvmSharesOrMayCollectIsNotCounted() throws Exception {
+        byte[] weaklyHeld = new byte[1 << 20];
+        Object state = List.of(
+                System.out,
+                Logger.getGlobal(),
+                MessageDigest.getInstance("SHA-256"),
+                new IllegalStateException(),
+                new SoftReference<>(weaklyHeld),
+                new ThreadLocal<>());
+
+        assertThat(bytes(graph().withClosedFields(), state)).isLessThan(2000);
     }
 }

@@ -17,6 +17,7 @@ import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +76,27 @@ class RealLeakTest {
 
         assertThat(suspects.fields(1)).isEmpty();
         assertThat(suspects.classes(12)).containsOnlyKeys("long[]", "org.example.Outside");
+    }
+
+    @Test
+    void whatANodeHoldsIsNotSubtractedBecauseACheckRefersToIt() {
+        Scenario scenario = LeakCheckTest.scenario(Keeps.LIST_IN_HELPER, "checks.leaks=false", "options.bytes=100000");
+        try (Simulation simulation = Runner.prepare(scenario, 1).simulation()) {
+            simulation.runUntil(2 * PROBE_NANOS);
+            List<Object> check = new ArrayList<>();
+            check.add(new byte[1 << 20]);
+            FieldSize state = new NodeSizes()
+                    .reportingTo(check::addAll)
+                    .of(simulation.node(1), null)
+                    .orElseThrow();
+            NodeProcess process =
+                    new NodeProcess(simulation.node(1), simulation.hooks().storage(1));
+            Heap heap = new Heap(0, 12, 4, Map.of(), List.of(check), List.of(process), objects -> true);
+
+            assertThat(state.totalBytes()).isGreaterThan(1_000_000);
+            assertThat(new HeapSuspects(new LeakyProtocol()).retainedBytes(heap).orElseThrow())
+                    .isBetween(1L << 20, (1L << 20) + 90_000);
+        }
     }
 
     @Test

@@ -1,10 +1,15 @@
 package dev.lockstep.scenario.checks;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.LeakSuspects;
@@ -47,9 +52,21 @@ public final class HeapLeakCheck implements Invariant {
         } else if (heaps(measured)
                 .anyMatch(heap -> heap.isSuspect((double) scenario.duration().toSeconds()))) {
             doubt = "the live heap grows, but not steadily; a longer run or virtual time shows whether it is bounded";
+        } else if (incompleteProbes(measured) > 1) { // the end of the run may interrupt one
+            doubt = incompleteProbes(measured) + " heap probes were incomplete; a larger heap leaves room for them";
         } else {
             examined = new Examined(examined.count(), examined.unit(), caveat(measured));
         }
+    }
+
+    private static long incompleteProbes(RealResult measured) {
+        return measured.ranOnProcesses()
+                ? 0
+                : measured.samples().stream()
+                        .map(ResourceSample::figures)
+                        .filter(figures -> figures.containsKey(ResourceFigure.LIVE_HEAP)
+                                && !figures.containsKey(ResourceFigure.RETAINED_HEAP))
+                        .count();
     }
 
     /** Describes what a pass does not cover. */
@@ -75,9 +92,12 @@ public final class HeapLeakCheck implements Invariant {
     private static Optional<String> excuse(Scenario scenario, RealResult measured) {
         long unserved =
                 measured.operations().abandoned() + measured.operations().pending();
-        double faultSeconds = measured.faults().stream()
-                .filter(FaultWindow::hadEffect)
-                .mapToDouble(fault -> fault.untilSeconds() - fault.fromSeconds())
+        RangeSet<Double> faulty = TreeRangeSet.create();
+        FaultWindow.effective(measured.faults()).stream()
+                .filter(fault -> fault.fromSeconds() < fault.untilSeconds())
+                .forEach(fault -> faulty.add(Range.closed(fault.fromSeconds(), fault.untilSeconds())));
+        double faultSeconds = faulty.asRanges().stream()
+                .mapToDouble(window -> window.upperEndpoint() - window.lowerEndpoint())
                 .sum();
         if (2 * faultSeconds > scenario.duration().toSeconds()) {
             return Optional.of("faults are active for most of the run, so it may be a backlog");

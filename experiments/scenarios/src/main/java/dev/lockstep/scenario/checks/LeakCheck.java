@@ -3,6 +3,7 @@ package dev.lockstep.scenario.checks;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.memory.FieldSize;
@@ -15,14 +16,16 @@ import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +40,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the size of the nodes' state in virtual time, and fails at the end of the run if a field grows without bound.
+ * Samples the size of the nodes' state in virtual time, and fails if a field grows throughout a longer repeat of the run.
  * A sample is taken at the first client event after it is due, so it adds no event to the run.
  */
 public final class LeakCheck implements Invariant {
@@ -56,15 +59,14 @@ public final class LeakCheck implements Invariant {
     /** A step test has no known end, so its samples have this interval. */
     private static final Duration STEPPED_INTERVAL = Duration.ofSeconds(5);
 
-    /** A sample is skipped while the references followed so far exceed this budget. */
+    /** While the references followed so far exceed this budget, only the samples that a verdict needs are taken. */
     private static final long FREE_WORK = 5_000_000;
 
     private static final long WORK_PER_EVENT = 16;
 
-    /** Enough samples for a verdict are taken beyond that budget, up to this one. */
-    private static final long MAX_WORK = 200_000_000;
-
     private final Scenario scenario;
+    private final Suspicions suspicions;
+    private final Object protocol;
     private final Cluster cluster;
     private final IntSupplier leader;
     private final BooleanSupplier hasActiveFault;
@@ -74,6 +76,7 @@ public final class LeakCheck implements Invariant {
     private final NodeSizes sizes = new NodeSizes();
     private final SortedSet<Integer> sampled = new TreeSet<>();
     private final SortedSet<Integer> tooLarge = new TreeSet<>();
+    private final SortedMap<Integer, String> unread = new TreeMap<>();
     private final SortedMap<Integer, Lifetime> running = new TreeMap<>();
     private final List<Lifetime> lifetimes = new ArrayList<>();
     private final Lifetime shared = new Lifetime(Lifetime.SHARED, false);
@@ -87,20 +90,27 @@ public final class LeakCheck implements Invariant {
     private long invoked;
     private long abandoned;
     private long ended;
-    private boolean hasAppends;
+    private long appends;
+    private boolean isDecorated;
+    private long faults;
+    private long maxReferences;
     private long maxBytes;
 
     /**
      * Creates the check.
      *
+     * @param protocol the instance that creates the nodes
      * @param leader returns the current leader, or a negative number
      */
-    public LeakCheck(CheckedRun run, Duration loadEnd, IntSupplier leader, BooleanSupplier hasActiveFault) {
+    public LeakCheck(
+            CheckedRun run, Object protocol, Duration loadEnd, IntSupplier leader, BooleanSupplier hasActiveFault) {
         this.scenario = run.scenario();
         this.cluster = run.cluster();
+        this.suspicions = run.suspicions();
+        this.protocol = protocol;
         this.leader = leader;
         this.hasActiveFault = hasActiveFault;
-        boolean hasLoad = cluster.clients() > 0;
+        boolean hasLoad = cluster.clients() > 0 && !scenario.workload().equals(OperationKinds.IDLE);
         this.fromNanos = hasLoad ? scenario.workload().start().toNanos() : 0;
         this.untilNanos = (hasLoad || run.isStepped() ? loadEnd : scenario.duration()).toNanos();
         this.intervalNanos =
@@ -114,6 +124,11 @@ public final class LeakCheck implements Invariant {
         simulation = watched;
     }
 
+    /** Records that a decorator has replaced a node. A repeat has no decorator, so it cannot clear this run. */
+    public void nodeIsDecorated() {
+        isDecorated = true;
+    }
+
     @Override
     public String name() {
         return NAME;
@@ -121,18 +136,22 @@ public final class LeakCheck implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ClientEvent.class, NodeLifecycle.Crashed.class);
+        return List.of(ClientEvent.class, NodeLifecycle.Crashed.class, FaultEvent.Began.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle.Crashed) {
             running.remove(node);
+            faults++;
+            return;
+        } else if (event instanceof FaultEvent.Began) {
+            faults++;
             return;
         } else if (event instanceof ClientEvent.Invoked invocation) {
             invoked++;
             if (invocation.operation() instanceof KeyValueOperation write && !write.isReadOnly()) {
-                hasAppends |= write instanceof KeyValueOperation.Append;
+                appends += write instanceof KeyValueOperation.Append ? 1 : 0;
                 if (keys.size() < MAX_KEYS) {
                     keys.add(write.key());
                 }
@@ -154,8 +173,7 @@ public final class LeakCheck implements Invariant {
         dueNanos = fromNanos + slot * intervalNanos + Draws.below(Mix.mix(slot, SAMPLES), intervalNanos);
         Simulation source = Objects.requireNonNull(simulation);
         long budget = FREE_WORK / SAMPLES * slot + WORK_PER_EVENT * source.events();
-        if (sizes.work() <= budget
-                || (slot - lastSlot >= SAMPLES / (Trend.MIN_VALUES + 8) && sizes.work() <= MAX_WORK)) {
+        if (sizes.work() <= budget || slot - lastSlot >= SAMPLES / (Trend.MIN_VALUES + 8)) {
             lastSlot = slot;
             sample(source, nowNanos);
         }
@@ -170,20 +188,37 @@ public final class LeakCheck implements Invariant {
         boolean isDisturbed = hasActiveFault.getAsBoolean() || sampled.stream().anyMatch(id -> !source.isUp(id));
         // once the set is full, every write may have a new key
         long keyCount = keys.size() < MAX_KEYS ? keys.size() : invoked;
-        Lifetime.Load load = new Lifetime.Load(invoked, abandoned, invoked - ended, keyCount, isDisturbed);
+        Lifetime.Load load =
+                new Lifetime.Load(invoked, abandoned, invoked - ended, keyCount, appends, faults, isDisturbed);
         for (int id : sampled) {
             Node node = source.node(id);
             if (node != null && !tooLarge.contains(id)) {
                 sampleNode(source, id, node, load);
             }
         }
-        sizes.ofShared(Protocols.named(scenario.protocol()))
-                .ifPresent(fields -> shared.add(nowNanos, fields, load, 0, 0));
+        Optional<FieldSize> statics = sizes.ofShared(protocol);
+        statics.ifPresent(fields -> shared.add(nowNanos, fields, load, 0, 0));
+        noteUnread(Lifetime.SHARED, statics);
+    }
+
+    private void noteUnread(int node, Optional<FieldSize> fields) {
+        if (fields.isEmpty()) {
+            unread.put(
+                    node,
+                    String.format(
+                            Locale.ROOT,
+                            "it cannot be measured, or has more than %,d objects",
+                            NodeSizes.MAX_REFERENCES));
+        }
+        fields.flatMap(FieldSize::unread).ifPresent(reason -> unread.putIfAbsent(node, reason));
     }
 
     private void sampleNode(Simulation source, int id, Node node, Lifetime.Load load) {
         Storage storage = source.hooks().storage(id);
+        long earlierWork = sizes.work();
         Optional<FieldSize> fields = sizes.of(node, storage);
+        maxReferences = Math.max(maxReferences, sizes.work() - earlierWork);
+        noteUnread(id, fields);
         if (fields.isEmpty()) {
             tooLarge.add(id);
             return;
@@ -207,8 +242,18 @@ public final class LeakCheck implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        verdict = new LeakVerdict(scenario, hasAppends, lifetimes, shared, tooLarge, sampled.size());
-        verdict.throwIfLeaking();
+        IntStream.range(0, cluster.size())
+                .filter(id -> !sampled.contains(id))
+                .findFirst()
+                .ifPresent(id -> unread.put(
+                        id,
+                        "only " + sampled.size() + " of " + cluster.size()
+                                + " nodes were sampled; use a smaller cluster"));
+        verdict = new LeakVerdict(scenario, suspicions, lifetimes, shared, unread);
+        verdict.conclude(2 * maxReferences < NodeSizes.MAX_REFERENCES);
+        if (isDecorated) {
+            verdict.keepSuspicions();
+        }
     }
 
     @Override
@@ -225,14 +270,17 @@ public final class LeakCheck implements Invariant {
         if (lastBytes.isEmpty()) {
             return;
         }
-        metrics.put(MemoryMetrics.MAX, maxBytes);
+        boolean isPartial = !unread.subMap(0, cluster.replicas()).isEmpty();
+        metrics.put(MemoryMetrics.MAX, LowerBound.when(isPartial, maxBytes));
         metrics.put(
                 MemoryMetrics.MEAN,
-                lastBytes.values().stream().mapToLong(Long::longValue).sum() / lastBytes.size());
+                LowerBound.when(
+                        isPartial,
+                        lastBytes.values().stream().mapToLong(Long::longValue).sum() / lastBytes.size()));
         lifetimes.stream()
                 .filter(life -> !cluster.isClient(life.node()) && life.sizes().samples() >= Trend.MIN_VALUES)
                 .mapToDouble(life -> life.sizes().total().growthPerMinute())
                 .max()
-                .ifPresent(growth -> metrics.put(MemoryMetrics.GROWTH, growth));
+                .ifPresent(growth -> metrics.put(MemoryMetrics.GROWTH, LowerBound.when(isPartial, growth)));
     }
 }

@@ -3,124 +3,186 @@ package dev.lockstep.scenario.checks;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.memory.SizeHistory.Growth;
 import dev.lockstep.memory.SizeText;
 import dev.lockstep.memory.Trend;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides the {@link LeakCheck} from its samples. */
+/** Decides the {@link LeakCheck} from its samples. Any growth is a suspicion, which repeats of twice and four times the length settle. */
 final class LeakVerdict {
 
     private static final int MAX_FIELDS = 3;
+    private static final int LONGEST_REPEAT_FACTOR = 4;
+
+    /** A repeat of a larger leak could exhaust the heap. */
+    private static final long MAX_REPEATED_BYTES = 256L << 20;
 
     private final Scenario scenario;
-    private final boolean hasAppends;
+    private final Suspicions suspicions;
+    private final boolean mayRepeat;
     private final List<Lifetime> decided = new ArrayList<>();
     private final List<Finding> leaks = new ArrayList<>();
     private final List<Growth> byDesign = new ArrayList<>();
-    private final List<Undecided> doubts = new ArrayList<>();
+
+    /** The doubts that a repeat may settle. */
+    private final List<Undecided> open = new ArrayList<>();
+
+    /** The doubts that remain even if a repeat passes. */
+    private final List<Undecided> gaps = new ArrayList<>();
 
     private record Finding(int node, Growth growth) {}
 
+    /**
+     * Examines the samples.
+     *
+     * @param unread for each node that was not measured completely, the reason
+     */
     LeakVerdict(
             Scenario scenario,
-            boolean hasAppends,
+            Suspicions suspicions,
             List<Lifetime> lifetimes,
             Lifetime shared,
-            SortedSet<Integer> tooLarge,
-            int sampledNodes) {
+            SortedMap<Integer, String> unread) {
         this.scenario = scenario;
-        this.hasAppends = hasAppends;
-        Stream.concat(lifetimes.stream(), Stream.of(shared))
-                .filter(Lifetime::isLongEnough)
-                .forEach(this::examine);
-        for (int node : tooLarge) {
-            doubt(node, String.format(Locale.ROOT, "it has more than %,d objects", NodeSizes.MAX_REFERENCES));
+        this.suspicions = suspicions;
+        this.mayRepeat = suspicions.isRepeatable()
+                && Stream.concat(lifetimes.stream(), Stream.of(shared)).anyMatch(Lifetime::isLongEnough)
+                && !suspicions.hasLasted(suspicions.originalDuration().multipliedBy(LONGEST_REPEAT_FACTOR));
+        List<Lifetime> all =
+                Stream.concat(lifetimes.stream(), Stream.of(shared)).toList();
+        Map<Integer, Lifetime> latest = new TreeMap<>();
+        all.forEach(life -> latest.put(life.node(), life));
+        for (Lifetime life : all) {
+            boolean isLatest = life.equals(latest.get(life.node()));
+            // the original run has judged the lifetimes that ended in it
+            if (isLatest || !suspicions.isRepeat() || suspicions.isBeyondOriginal(life.endNanos())) {
+                if (life.isLongEnough()) {
+                    examine(life, isLatest);
+                } else {
+                    examineShort(life, isLatest);
+                }
+            }
         }
-        Set<Integer> covered = lifetimes.stream()
-                .filter(Lifetime::isLongEnough)
-                .map(Lifetime::node)
-                .collect(Collectors.toSet());
-        // a leak may begin with a restart, so a short lifetime matters even if the node had a long one
-        Stream.concat(lifetimes.stream(), Stream.of(shared))
-                .filter(life -> !life.isLongEnough())
-                .filter(life ->
-                        !covered.contains(life.node()) || growthSoFar(life).isPresent())
-                .max(Comparator.comparing((Lifetime life) -> growthSoFar(life).isPresent())
-                        .thenComparingLong(Lifetime::nanos))
-                .ifPresent(this::doubtShort);
-        if (sampledNodes < scenario.cluster().size()) {
-            doubts.add(new Undecided(
-                    LeakCheck.NAME,
-                    "the whole run",
-                    0,
-                    "only " + sampledNodes + " of " + scenario.cluster().size()
-                            + " nodes were sampled; use a smaller cluster"));
-        }
-        if (!scenario.deployment().capabilities().isStateVisible()) {
-            doubt(0, "what a whole server holds only in the local variables of its threads was not checked");
-        }
+        unread.forEach((node, reason) -> gaps.add(doubt(node, reason)));
     }
 
-    private void examine(Lifetime life) {
-        if ((scenario.workload() instanceof Script && life.hasLoad())
-                || (!scenario.workload().isSteady() && !life.hasSteadyLoad())) {
-            doubt(life.node(), "the load is not steady");
+    private void examine(Lifetime life, boolean isLatest) {
+        boolean isScripted = scenario.workload() instanceof Script && life.hasLoad();
+        if (isScripted || (!scenario.workload().isSteady() && !life.hasSteadyLoad())) {
+            Undecided unsteady = doubt(life.node(), "the load is not steady");
+            gaps.add(unsteady);
+            if (!isScripted && !life.sizes().unsettledGrowth().isEmpty()) {
+                open.add(unsteady);
+            }
             return;
         }
         decided.add(life);
-        for (Growth growth : life.sizes().steadyGrowth()) {
-            Optional<String> excuse = life.excuse(growth, hasAppends);
-            if (excuse.isPresent()) {
-                doubt(life.node(), growth.text() + ", but " + excuse.get());
-            } else {
-                leaks.add(new Finding(life.node(), growth));
-            }
+        byDesign.addAll(life.sizes().growthByDesign());
+        List<Growth> suspects = classifyGrowth(life);
+        if (mayRepeat && !suspicions.isRepeat()) {
+            life.sizes()
+                    .lateGrowth()
+                    .forEach(growth -> open.add(doubt(life.node(), growth.text() + ", but only lately")));
+        }
+        boolean hasLatePhase = scenario.workload() instanceof Phases load
+                && load.phases().stream().anyMatch(phase -> phase.start().toNanos() > life.settledNanos());
+        if (!suspects.isEmpty() && !suspicions.isRepeat() && (!isLatest || hasLatePhase || life.hasFaults())) {
+            gaps.add(
+                    doubt(
+                            life.node(),
+                            suspects.get(0).text()
+                                    + ", but that may depend on a fault or a phase of the load, which a longer repeat does not prolong"));
+        }
+    }
+
+    /** Records each growing field as a leak or a doubt, and returns them. */
+    private List<Growth> classifyGrowth(Lifetime life) {
+        List<Growth> suspects = new ArrayList<>(life.sizes().steadyGrowth());
+        for (Growth growth : suspects) {
+            life.excuse(growth)
+                    .ifPresentOrElse(
+                            excuse -> open.add(doubt(life.node(), growth.text() + ", but " + excuse)),
+                            () -> leaks.add(new Finding(life.node(), growth)));
         }
         for (Growth growth : life.sizes().unsettledGrowth()) {
-            if (life.followsKeys(growth)) {
-                byDesign.add(growth);
-            } else {
-                doubt(life.node(), growth.text() + ", but not steadily; a longer run shows whether it is bounded");
+            boolean followsKeys = life.followsKeys(growth);
+            (followsKeys ? byDesign : suspects).add(growth);
+            if (mayRepeat || !followsKeys) {
+                open.add(doubt(
+                        life.node(), growth.text() + ", but not steadily; a longer run shows whether it is bounded"));
             }
         }
         for (Growth growth : life.sizes().storedGrowth()) {
-            doubt(
-                    life.node(),
-                    growth.text() + ", but so does its storage, so it may be a log that has not been compacted yet");
+            suspects.add(growth);
+            open.add(doubt(life.node(), growth.text() + ", but " + Lifetime.UNCOMPACTED));
         }
-        byDesign.addAll(life.sizes().growthByDesign());
+        return suspects;
     }
 
-    private static Optional<Growth> growthSoFar(Lifetime life) {
-        return life.sizes().samples() < Trend.MIN_VALUES / 2
+    /** A leak may begin with a restart, so the latest lifetime matters even if the node had a long one. */
+    private void examineShort(Lifetime life, boolean isLatest) {
+        Optional<Growth> growth = life.sizes().samples() < Trend.MIN_VALUES / 2
                 ? Optional.empty()
                 : life.sizes().steadyGrowth().stream().findFirst();
-    }
-
-    private void doubtShort(Lifetime life) {
-        String soFar =
-                growthSoFar(life).map(growth -> "; so far, " + growth.text()).orElse("");
-        doubt(
+        Undecided tooShort = doubt(
                 life.node(),
                 "a node must be sampled " + Trend.MIN_VALUES + " times in at least "
                         + DurationText.format(Lifetime.SHORTEST) + " of load without a restart, but had "
-                        + life.sizes().samples() + " samples in " + life.nanos() / 1_000_000_000 + "s" + soFar);
+                        + life.sizes().samples() + " samples in " + life.nanos() / 1_000_000_000 + "s"
+                        + growth.map(field -> "; so far, " + field.text()).orElse(""));
+        if (growth.isPresent()) {
+            gaps.add(tooShort);
+        }
+        if (isLatest) {
+            open.add(tooShort);
+        }
     }
 
-    private void doubt(int node, String reason) {
-        doubts.add(new Undecided(LeakCheck.NAME, nameOf(node), 0, reason));
+    /**
+     * Requests a repeat, or throws the violation if there can be no longer one.
+     *
+     * @param isMeasurable whether nodes of twice the size could still be measured
+     */
+    void conclude(boolean isMeasurable) {
+        leaks.sort(Comparator.comparingDouble((Finding leak) -> leak.growth.bytesPerMinute())
+                .reversed());
+        long leakedBytes =
+                leaks.stream().mapToLong(leak -> leak.growth.lastBytes()).sum();
+        boolean isFinal = !mayRepeat || (!leaks.isEmpty() && (!isMeasurable || leakedBytes > MAX_REPEATED_BYTES));
+        if (isFinal && !leaks.isEmpty()) {
+            throw violation();
+        } else if (isFinal) {
+            gaps.addAll(open);
+        } else if (!leaks.isEmpty()) {
+            suspicions.confirm(violation(), scenario.duration().multipliedBy(2));
+        } else if (!open
+                .isEmpty()) { // it must differ from a gap with the same reason, which the repeat does not withdraw
+            Undecided suspicion = new Undecided(
+                    LeakCheck.NAME, "the end of the run", 0, open.get(0).reason());
+            suspicions.raise(suspicion, scenario.duration().multipliedBy(2), List.of());
+        }
+    }
+
+    /** Leaves the check undecided even if a repeat finds no growth. */
+    void keepSuspicions() {
+        leaks.forEach(leak ->
+                gaps.add(doubt(leak.node, leak.growth.text() + ", but a run with decorated nodes cannot be repeated")));
+        gaps.addAll(open);
+    }
+
+    private Undecided doubt(int node, String reason) {
+        return new Undecided(LeakCheck.NAME, nameOf(node), 0, reason);
     }
 
     private String nameOf(int node) {
@@ -129,12 +191,7 @@ final class LeakVerdict {
                 : scenario.cluster().nameOf(node);
     }
 
-    void throwIfLeaking() {
-        if (leaks.isEmpty()) {
-            return;
-        }
-        leaks.sort(Comparator.comparingDouble((Finding leak) -> leak.growth.bytesPerMinute())
-                .reversed());
+    private InvariantViolation violation() {
         Finding worst = leaks.get(0);
         String detail = leaks.stream()
                 .map(leak -> leak.growth.field())
@@ -142,7 +199,7 @@ final class LeakVerdict {
                 .limit(MAX_FIELDS)
                 .map(this::describe)
                 .collect(Collectors.joining("; "));
-        throw new InvariantViolation(LeakCheck.NAME, detail)
+        return new InvariantViolation(LeakCheck.NAME, detail)
                 .rule("unbounded-growth")
                 .nodes(worst.node);
     }
@@ -157,12 +214,12 @@ final class LeakVerdict {
 
     /** Returns the first doubt, because the nodes usually have the same. */
     List<Undecided> undecided() {
-        return doubts.stream().limit(1).toList();
+        return gaps.stream().limit(1).toList();
     }
 
     /** Describes what a pass does not cover. */
     String caveat() {
-        if (!leaks.isEmpty() || !doubts.isEmpty()) {
+        if (!gaps.isEmpty() || decided.isEmpty()) {
             return "";
         }
         double resolution = decided.stream()
@@ -170,7 +227,8 @@ final class LeakVerdict {
                 .max()
                 .orElseThrow();
         List<String> parts = new ArrayList<>();
-        parts.add("no field grows by more than " + SizeText.of(resolution) + " per minute"
+        parts.add((leaks.isEmpty() && open.isEmpty() ? "" : "in a longer repeat, ") + "no field grows by more than "
+                + SizeText.of(resolution) + " per minute"
                 + decided.stream()
                         .flatMap(life -> life.sizes().noisiest().stream())
                         .max(Comparator.comparingDouble(Growth::bytesPerMinute))
@@ -181,14 +239,7 @@ final class LeakVerdict {
                 .max(Comparator.comparingDouble(Growth::bytesPerMinute))
                 .ifPresent(data -> parts.add(data.field() + " holds the workload's data, and grows by "
                         + SizeText.of(data.bytesPerMinute()) + " per minute"));
-        long nodes = decided.stream().map(Lifetime::node).distinct().count() - 1;
-        if (nodes < scenario.cluster().size()) {
-            parts.add(nodes + " of " + scenario.cluster().size() + " nodes were sampled");
-        }
         parts.add("static fields were checked only in the classes of the protocol and of the nodes' objects");
-        if (decided.stream().anyMatch(Lifetime::hasThreads)) {
-            parts.add("local variables of threads and the JDK's collection wrappers were not checked");
-        }
         return String.join("; ", parts);
     }
 }

@@ -20,6 +20,8 @@ final class Lifetime {
     /** In less time, ordinary timeouts and retention periods would look like leaks. */
     static final Duration SHORTEST = Duration.ofMinutes(4);
 
+    static final String UNCOMPACTED = "so does its storage, so it may be a log that has not been compacted yet";
+
     private static final double MAX_ABANDONED_RATIO = 0.05;
     private static final int MIN_OPERATIONS = 1000;
     private static final int LOAD_PARTS = 4;
@@ -41,9 +43,11 @@ final class Lifetime {
      * The state of the run at a sample.
      *
      * @param keys the number of distinct keys that were written
+     * @param faults the number of crashes and other faults that have begun
      * @param isDisturbed whether a fault is active or a node is down
      */
-    record Load(long invoked, long abandoned, long pending, long keys, boolean isDisturbed) {}
+    record Load(
+            long invoked, long abandoned, long pending, long keys, long appends, long faults, boolean isDisturbed) {}
 
     private record Sample(long nanos, Load load, long storedRecords, long storedBytes) {}
 
@@ -61,10 +65,6 @@ final class Lifetime {
         return node;
     }
 
-    boolean hasThreads() {
-        return hasThreads;
-    }
-
     SizeHistory sizes() {
         return sizes;
     }
@@ -75,6 +75,21 @@ final class Lifetime {
 
     boolean isLongEnough() {
         return samples.size() >= Trend.MIN_VALUES && nanos() >= SHORTEST.toNanos();
+    }
+
+    long endNanos() {
+        return samples.isEmpty() ? 0 : last().nanos;
+    }
+
+    /** Returns whether a fault acted on the samples that trends examine. */
+    boolean hasFaults() {
+        return last().load.faults > settled().get(0).load.faults
+                || settled().stream().anyMatch(sample -> sample.load.isDisturbed);
+    }
+
+    /** Returns the time of the first sample that trends examine. */
+    long settledNanos() {
+        return settled().get(0).nanos;
     }
 
     boolean hasLoad() {
@@ -91,28 +106,30 @@ final class Lifetime {
             Sample to = settled.get((part + 1) * (settled.size() - 1) / LOAD_PARTS);
             counts.accept(Math.round((to.load.invoked - from.load.invoked) * partNanos / (to.nanos - from.nanos)));
         }
-        return counts.getMax() <= TOLERANCE * counts.getMin() + 4 * Math.sqrt((double) counts.getMax());
+        return (counts.getMax() > 0 || !hasLoad())
+                && counts.getMax() <= TOLERANCE * counts.getMin() + 4 * Math.sqrt((double) counts.getMax());
     }
 
     /** Returns why a field that grows steadily may not be a leak. */
-    Optional<String> excuse(Growth growth, boolean hasAppends) {
-        List<Sample> settled = settled();
-        Load first = settled.get(0).load;
+    Optional<String> excuse(Growth growth) {
+        // what ended in the first half cannot explain growth that continues through the second
+        List<Sample> late = samples.subList(samples.size() / 2, samples.size());
+        Load first = late.get(0).load;
         long invoked = last().load.invoked - first.invoked;
-        if (2 * settled.stream().filter(sample -> sample.load.isDisturbed).count() > settled.size()) {
+        if (2 * late.stream().filter(sample -> sample.load.isDisturbed).count() > late.size()) {
             return Optional.of("a fault is active or a node is down, so it may be a backlog");
         } else if (trend(sample -> sample.load.pending).rises()
                 || last().load.abandoned - first.abandoned > MAX_ABANDONED_RATIO * invoked) {
             return Optional.of("the cluster does not keep up with the load, so it may be a backlog");
         } else if (invoked > 0 && last().load.invoked - samples.get(0).load.invoked < MIN_OPERATIONS) {
             return Optional.of("fewer than " + MIN_OPERATIONS + " operations would not fill even a small cache");
-        } else if (hasAppends && VALUE_CLASSES.contains(growth.elementClass())) {
+        } else if (last().load.appends > first.appends && VALUE_CLASSES.contains(growth.elementClass())) {
             return Optional.of("the workload appends to values");
         } else if (isExplainedByNewKeys(growth)) {
             return Optional.of("the workload writes new keys about as fast; use fewer keys");
         } else if (isLike(growth, trend(Sample::storedRecords), 1 / TOLERANCE, TOLERANCE)
                 || (hasThreads && trend(Sample::storedBytes).rises())) {
-            return Optional.of("so does its storage, so it may be a log that has not been compacted yet");
+            return Optional.of(UNCOMPACTED);
         }
         return Optional.empty();
     }
@@ -127,8 +144,14 @@ final class Lifetime {
 
     /** Returns whether a field gains an element for each new key, or smoothly grows with them, as a store does while it fills. */
     boolean followsKeys(Growth growth) {
-        return isLike(
-                growth, trend(sample -> sample.load.keys), growth.isSmooth() ? -1 : 1 / TOLERANCE, OBJECTS_PER_KEY);
+        Trend keys = trend(sample -> sample.load.keys);
+        // a node that receives only some of the writes meets its last keys later
+        double gained = growth.itemsPerMinute()
+                * (double) nanos()
+                / (double) Duration.ofMinutes(1).toNanos();
+        boolean lagsBehind =
+                growth.isSmooth() && keys.growth() > 0 && gained > 0 && gained <= (double) last().load.keys;
+        return lagsBehind || isLike(growth, keys, growth.isSmooth() ? -1 : 1 / TOLERANCE, OBJECTS_PER_KEY);
     }
 
     /** Returns whether a field gains elements at the rate of a series, times a factor within these bounds. */

@@ -20,12 +20,18 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Renewals;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +95,11 @@ public final class ProlongedRuns {
         Attempt last = original;
         Optional<Duration> length = last.checks.suspicions().nextLength(question.check());
         while (length.isPresent()) {
-            last = repeater.run(lasting(length.get(), faults), question);
+            last = repeater.run(
+                    question.check().equals(LeakCheck.NAME)
+                            ? underSteadyLoad(length.get())
+                            : lasting(length.get(), faults),
+                    question);
             Suspicions left = last.checks.suspicions();
             length = last.violation != null || left.areCleared() ? Optional.empty() : left.nextLength(question.check());
         }
@@ -183,6 +193,34 @@ public final class ProlongedRuns {
                         Watchdog.NAME, "the run ends in a stall, and fails with " + conditions + ": " + found.detail())
                 .rule("stall-persists")
                 .nodes(Ints.toArray(found.facts().nodes()));
+    }
+
+    /** Returns a longer run whose faults heal where the original ends, and whose load does not stop. */
+    private Scenario underSteadyLoad(Duration length) {
+        Duration end = scenario.duration();
+        Stream<Fault> begun =
+                faults.faults().stream().filter(fault -> fault.at().compareTo(end) < 0);
+        FaultPlan healing = faults.faults().isEmpty()
+                ? faults
+                : new FaultPlan(
+                        Stream.concat(begun, Stream.of(new Fault.Heal(end))).toList());
+        return lasting(length, healing).toBuilder()
+                .workload(withoutStop(scenario.workload()))
+                .unvalidated();
+    }
+
+    private static Workload withoutStop(Workload load) {
+        if (load instanceof Phases sequence) {
+            List<Workload> phases = new ArrayList<>(sequence.phases());
+            phases.add(withoutStop(phases.remove(phases.size() - 1)));
+            return new Phases(phases);
+        }
+        Workload endless = load.stop() == null || load.equals(OperationKinds.IDLE)
+                ? load
+                : (Workload) RecordCopy.with((Record) load, "stop", null);
+        return endless instanceof Renewals renewals && renewals.load() != null
+                ? RecordCopy.with(renewals, "load", withoutStop(Objects.requireNonNull(renewals.load())))
+                : endless;
     }
 
     private Scenario lasting(Duration length, FaultPlan plan) {

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.check.Undecided;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
@@ -9,11 +10,15 @@ import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.memory.SizeText;
 import dev.lockstep.node.Node;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Memory;
 import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.scenario.checks.RunChecks;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -22,17 +27,22 @@ import java.util.SortedMap;
  */
 final class MemoryLimits implements HostAction {
 
+    private static final String NAME = "memory-limit";
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
-    /** An inspection is skipped while the references followed so far exceed this budget. */
+    /** Older revisions kill no replica while the references followed so far exceed this budget. */
     private static final long FREE_WORK = 2_000_000;
 
     private static final long WORK_PER_EVENT = 8;
 
     private final RunComponents components;
     private final Simulation simulation;
+    private final RunChecks checks;
+    private final boolean isComplete;
     private final SortedMap<Integer, Memory> limits;
     private final NodeSizes sizes = new NodeSizes();
+    private final NodeSizes olderSizes = NodeSizes.withoutClosedFields();
+    private boolean isUndecided;
     private long maxBytes;
     private double maxFraction;
     private long kills;
@@ -47,9 +57,12 @@ final class MemoryLimits implements HostAction {
         }
     }
 
-    MemoryLimits(RunComponents components, Simulation simulation) {
+    MemoryLimits(RunComponents components, Simulation simulation, RunChecks checks) {
         this.components = components;
         this.simulation = simulation;
+        this.checks = checks;
+        this.isComplete =
+                RuntimeFeature.COMPLETE_MEMORY_LIMITS.isIn(components.scenario().effectiveRevision());
         this.limits = ReplicaSettings.memoryLimits(components.scenario());
     }
 
@@ -62,30 +75,66 @@ final class MemoryLimits implements HostAction {
 
     @Override
     public void run(Host host) {
-        if (sizes.work() <= FREE_WORK + WORK_PER_EVENT * simulation.events()) {
-            limits.forEach(this::inspect);
-        }
-        if (host.nowNanos() + INTERVAL_NANOS < components.runTime().toNanos()) {
-            host.schedule(host.nowNanos() + INTERVAL_NANOS, this);
+        boolean isWithinBudget = olderSizes.work() <= FREE_WORK + WORK_PER_EVENT * simulation.events();
+        limits.forEach((replica, memory) -> {
+            Node node = simulation.node(replica);
+            if (node != null && isComplete) {
+                enforce(replica, memory, sizes.of(node, null));
+            } else if (node != null) {
+                inspectAsInOlderRevisions(replica, memory, node, isWithinBudget);
+            }
+        });
+        long lastNanos = components.runTime().toNanos() - 1;
+        long nextNanos = host.nowNanos() + INTERVAL_NANOS;
+        if (nextNanos <= lastNanos || (isComplete && host.nowNanos() < lastNanos)) {
+            host.schedule(Math.min(nextNanos, lastNanos), this);
         }
     }
 
-    private void inspect(int replica, Memory memory) {
-        Node node = simulation.node(replica);
-        if (node == null) {
-            return;
+    /** Their kills are part of stored runs, so a replica that they spare only makes the run undecided. */
+    private void inspectAsInOlderRevisions(int replica, Memory memory, Node node, boolean isWithinBudget) {
+        long earlierKills = kills;
+        if (isWithinBudget) {
+            enforce(replica, memory, olderSizes.of(node, null));
         }
-        ByteSize limit = Objects.requireNonNull(memory.limit());
-        FieldSize state = sizes.of(node, null)
-                .orElseThrow(() -> new Rejected(String.format(
-                        Locale.ROOT,
-                        "memory.limit=%s must be lower: replica %d has more than %,d objects, which cannot be measured",
-                        limit,
-                        replica,
-                        NodeSizes.MAX_REFERENCES)));
+        if (kills == earlierKills
+                && !isUndecided
+                && sizes.of(node, null)
+                        .map(state -> recordSize(replica, memory, state) > 1)
+                        .orElse(true)) {
+            doubt(
+                    replica,
+                    "it is too large, but is killed only from runtimeRevision="
+                            + RuntimeFeature.COMPLETE_MEMORY_LIMITS.firstRevision());
+        }
+    }
+
+    /** Records a size, and returns its ratio to the limit. */
+    private double recordSize(int replica, Memory memory, FieldSize state) {
+        double fraction = (double) state.totalBytes()
+                / Objects.requireNonNull(memory.limit()).bytes();
         maxBytes = Math.max(maxBytes, state.totalBytes());
-        maxFraction = Math.max(maxFraction, (double) state.totalBytes() / limit.bytes());
-        if (state.totalBytes() <= limit.bytes()) {
+        maxFraction = Math.max(maxFraction, fraction);
+        state.unread().ifPresent(reason -> doubt(replica, reason));
+        return fraction;
+    }
+
+    private void doubt(int replica, String reason) {
+        if (!isUndecided) {
+            isUndecided = true;
+            checks.undecided(new Undecided(NAME, components.cluster().nameOf(replica), 0, reason));
+        }
+    }
+
+    private void enforce(int replica, Memory memory, Optional<FieldSize> measured) {
+        ByteSize limit = Objects.requireNonNull(memory.limit());
+        FieldSize state = measured.orElseThrow(() -> new Rejected(String.format(
+                Locale.ROOT,
+                "memory.limit=%s must be lower: replica %d has more than %,d objects, which cannot be measured",
+                limit,
+                replica,
+                NodeSizes.MAX_REFERENCES)));
+        if (recordSize(replica, memory, state) <= 1) {
             return;
         }
         String size = SizeText.of((double) state.totalBytes());
@@ -101,9 +150,13 @@ final class MemoryLimits implements HostAction {
 
     void report(Map<String, Number> metrics) {
         if (!limits.isEmpty()) {
-            metrics.merge(MemoryMetrics.MAX, maxBytes, (first, second) -> Math.max(first.longValue(), maxBytes));
-            metrics.put(MemoryMetrics.LIMIT_SHARE, maxFraction);
-            metrics.put(MemoryMetrics.KILLS, kills);
+            Number sampled = metrics.getOrDefault(MemoryMetrics.MAX, 0L);
+            metrics.put(
+                    MemoryMetrics.MAX,
+                    LowerBound.when(
+                            isUndecided || sampled instanceof LowerBound, Math.max(sampled.longValue(), maxBytes)));
+            metrics.put(MemoryMetrics.LIMIT_SHARE, LowerBound.when(isUndecided, maxFraction));
+            metrics.put(MemoryMetrics.KILLS, LowerBound.when(isUndecided, kills));
         }
     }
 

@@ -27,7 +27,6 @@ import dev.lockstep.scenario.LeakSuspects;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ReplicaSettings;
@@ -100,7 +99,7 @@ public final class RealTimeRun {
             throw new IllegalArgumentException(
                     "memory must not be set on real threads, whose nodes share one heap; 'run' applies the limit");
         }
-        this.suspects = new HeapSuspects(Protocols.named(scenario.protocol()));
+        this.suspects = new HeapSuspects(components.deployment().protocol());
         this.checks = new RunChecks(components, disks != null && !disks.areFresh(), processes != null);
         this.machinery = machinery;
         this.warmUp = warmUp;

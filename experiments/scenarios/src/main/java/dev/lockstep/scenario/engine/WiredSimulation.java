@@ -8,6 +8,7 @@ import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.scenario.Machines;
@@ -16,6 +17,7 @@ import dev.lockstep.scenario.checks.LeakCheck;
 import dev.lockstep.scenario.checks.RunChecks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +76,8 @@ record WiredSimulation(
         components.addNodes(
                 !components.isStepped() && !partitions.splitsCluster(),
                 innermost,
-                (factory, costs, disk) -> simulation.addNode(decorated(factory, decorator), costs, disk),
-                factory -> simulation.addNode(decorated(factory, decorator)));
+                (factory, costs, disk) -> simulation.addNode(decorated(factory, decorator, leaks), costs, disk),
+                factory -> simulation.addNode(decorated(factory, decorator, leaks)));
         checks.watch(simulation);
         components.installOn(
                 simulation,
@@ -89,7 +91,7 @@ record WiredSimulation(
         if (leaks != null) {
             leaks.watch(simulation);
         }
-        MemoryLimits limits = new MemoryLimits(components, simulation);
+        MemoryLimits limits = new MemoryLimits(components, simulation, checks);
         limits.start();
         WiredSimulation wired =
                 new WiredSimulation(components, partitions, checks, delivery, simulation, leaks, limits);
@@ -104,6 +106,7 @@ record WiredSimulation(
         }
         LeakCheck check = new LeakCheck(
                 components,
+                components.deployment().protocol(),
                 components.loadEnd(),
                 components::leader,
                 () -> components.injector().activeFaults().stream()
@@ -157,8 +160,16 @@ record WiredSimulation(
         }
     }
 
-    private static NodeFactory decorated(NodeFactory factory, UnaryOperator<Node> decorator) {
-        return context -> decorator.apply(factory.create(context));
+    private static NodeFactory decorated(
+            NodeFactory factory, UnaryOperator<Node> decorator, @Nullable LeakCheck leaks) {
+        return context -> {
+            Node node = factory.create(context);
+            Node decorated = decorator.apply(node);
+            if (leaks != null && !Objects.equals(NodeWrapper.unwrap(decorated), NodeWrapper.unwrap(node))) {
+                leaks.nodeIsDecorated();
+            }
+            return decorated;
+        };
     }
 
     private static SimulationBuilder builder(

@@ -1,9 +1,9 @@
 package dev.lockstep.threads.scheduler;
 
+import dev.lockstep.hosting.PrivilegedLookup;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -74,21 +74,9 @@ public final class JdkInternals {
     public static MethodHandles.Lookup privilegedLookup() throws ReflectiveOperationException {
         MethodHandles.Lookup lookup = PRIVILEGED.get();
         if (lookup == null) {
-            lookup = newPrivilegedLookup();
+            lookup = PrivilegedLookup.create();
             PRIVILEGED.set(lookup);
         }
         return lookup;
-    }
-
-    private static MethodHandles.Lookup newPrivilegedLookup() throws ReflectiveOperationException {
-        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
-        Constructor<?> constructor =
-                (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-                        .invoke(
-                                factory.getMethod("getReflectionFactory").invoke(null),
-                                MethodHandles.Lookup.class,
-                                MethodHandles.Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class));
-        int allModes = -1;
-        return (MethodHandles.Lookup) constructor.newInstance(Object.class, null, allModes);
     }
 }
