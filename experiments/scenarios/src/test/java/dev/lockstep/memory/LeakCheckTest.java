@@ -209,7 +209,11 @@ class LeakCheckTest {
     }
 
     @Test
-    void aRisingLoadIsUndecided() {
+    void aRisingLoadExcusesGrowthOnlyWhileItRises() {
+        assertVerdict(
+                scenario(Keeps.LATE_TICKS, "workload.openLoop.rate={ramp: {from: 1, to: 4, over: 5m}}"),
+                CheckStatus.FAILED,
+                "ticks");
         assertVerdict(
                 scenario(Keeps.CHAIN, "workload.openLoop.rate={ramp: {from: 1, to: 10, over: 20m}}"),
                 CheckStatus.UNDECIDED,

@@ -82,7 +82,9 @@ final class LeakVerdict {
         if (isScripted || (!scenario.workload().isSteady() && !life.hasSteadyLoad())) {
             Undecided unsteady = doubt(life.node(), "the load is not steady");
             gaps.add(unsteady);
-            if (!isScripted && !life.sizes().unsettledGrowth().isEmpty()) {
+            boolean grows = !life.sizes().unsettledGrowth().isEmpty()
+                    || !life.sizes().lateGrowth().isEmpty();
+            if (grows && !isScripted) {
                 open.add(unsteady);
             }
             return;
