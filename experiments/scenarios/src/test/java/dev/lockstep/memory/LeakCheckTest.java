@@ -149,6 +149,7 @@ class LeakCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aStoreThatFillsItsKeySpaceIsNotAccused() {
         String keys = "workload.openLoop.operations.keys.count=";
         assertVerdict(scenario(Keeps.STORE, "nodes=1", keys + 600), CheckStatus.PASSED, "store holds");
@@ -162,7 +163,7 @@ class LeakCheckTest {
     }
 
     @ParameterizedTest
-    @Tag("ci")
+    @Tag("slow")
     @ValueSource(ints = {150, 300, 600, 1200, 2400, 5000})
     void aStoreIsNotAccusedAtAnyStageOfFilling(int keys) {
         Scenario scenario = scenario(Keeps.STORE, "workload.openLoop.operations.keys.count=" + keys);
@@ -183,6 +184,7 @@ class LeakCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestartDoesNotHideALeak() {
         String restart = "faults=[{crash: {node: 1, at: 270s, restartAfter: 1s}}]";
         assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, restart), CheckStatus.FAILED, "ticks");
@@ -209,6 +211,7 @@ class LeakCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aRisingLoadExcusesGrowthOnlyWhileItRises() {
         assertVerdict(
                 scenario(Keeps.LATE_TICKS, "workload.openLoop.rate={ramp: {from: 1, to: 4, over: 5m}}"),
