@@ -82,6 +82,15 @@ class LivenessTest {
         }
 
         @Test
+        void aReusedIdDoesNotStayPending() {
+            recovery.observe(11 * SECOND_NANOS, 3, invoked(0));
+            recovery.observe(11 * SECOND_NANOS, 4, invoked(0));
+            recovery.observe(12 * SECOND_NANOS, 3, succeeded(0));
+            recovery.observe(12 * SECOND_NANOS, 4, succeeded(0));
+            assertThatNoException().isThrownBy(() -> recovery.finish(100 * SECOND_NANOS));
+        }
+
+        @Test
         void theEndOfTheRunIsADeadlineToo() {
             recovery.observe(11 * SECOND_NANOS, 3, invoked(0));
             assertThatNoException().isThrownBy(() -> recovery.finish(13 * SECOND_NANOS));

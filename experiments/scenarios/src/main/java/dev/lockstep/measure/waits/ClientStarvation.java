@@ -168,16 +168,14 @@ public final class ClientStarvation {
         }
     }
 
-    /**
-     * Computes the loss threshold, assuming that a client may send half of its operations to replicas that are down, or
-     * more if most replicas are.
-     */
-    private int implausibleLosses() {
-        if (!period.has(Excuse.BAD_LUCK)) {
-            return 1;
-        }
+    /** Assumes that a client may send half of its operations to replicas that are down, or more if most replicas are. */
+    private double lossProbability() {
         double healthy = 1 - period.faultyReplicas().cardinality() / (double) cluster.replicas();
-        double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? Math.min(0.5, healthy) : 1);
+        return 1 - limits.deliveryProbability() * (period.hasFaults() ? Math.min(0.5, healthy) : 1);
+    }
+
+    private int implausibleLosses() {
+        double loss = period.has(Excuse.BAD_LUCK) ? lossProbability() : 0;
         return loss >= 1
                 ? Integer.MAX_VALUE
                 : (int) Math.max(1, Math.ceil(StrictMath.log(Wait.NEGLIGIBLE) / StrictMath.log(loss)));
@@ -282,7 +280,7 @@ public final class ClientStarvation {
         endPeriod(endNanos);
         try {
             overdue.values().stream().sorted(SEVERITY.reversed()).forEach(wait -> wait.requireThroughout(excuses));
-            rejectedKinds.requireExcuses(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), excuses, endNanos);
+            rejectedKinds.requireExcuses(Math.max(Wait.MIN_FAILURES_OF_KIND, implausibleLosses), excuses);
             keys.overdue().forEach(wait -> wait.requireThroughout(excuses));
         } catch (InvariantViolation violation) {
             throw violation.withDetail(violation.detail() + REMEDY);
@@ -291,7 +289,7 @@ public final class ClientStarvation {
                 .or(rejectedKinds::suspicion)
                 .or(this::clientWithoutWrites)
                 .or(() ->
-                        suspiciousKeys(endNanos).map(streak -> undecidedSince(streak.firstNanos, 0, streak.describe())))
+                        keys.suspicion(endNanos).map(streak -> undecidedSince(streak.firstNanos, 0, streak.describe())))
                 .orElse(undecided);
     }
 
@@ -305,7 +303,7 @@ public final class ClientStarvation {
         boolean endsExcused =
                 overdue.keySet().stream().anyMatch(episode -> episode.sinceNanos == episode.row.sinceNanos);
         boolean hasOpenKeys = keys.overdue().isEmpty()
-                && suspiciousKeys(endNanos)
+                && keys.suspicion(endNanos)
                         .filter(streak -> streak.firstNanos < beforeNanos
                                 && (willHeal || period.mayOweProgressTo(streak.lastClient)))
                         .isPresent();
@@ -331,10 +329,6 @@ public final class ClientStarvation {
                 .filter(wait -> isSuspicious(wait, endNanos))
                 .min(Comparator.comparingLong(wait -> wait.sinceNanos))
                 .map(wait -> undecidedSince(wait.sinceNanos, wait.pending, wait.symptom() + " before the run ended"));
-    }
-
-    private Optional<KeyStreaks.Streak> suspiciousKeys(long endNanos) {
-        return keys.suspicion(endNanos, implausibleLosses == 1);
     }
 
     /** Returns an undecided verdict if all writes of a client have failed, though too few of any one kind. */

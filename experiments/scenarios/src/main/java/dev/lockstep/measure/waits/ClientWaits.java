@@ -76,7 +76,10 @@ public final class ClientWaits {
     public @Nullable AwaitedOperation operationOf(long timeNanos, ProtocolEvent event) {
         if (event instanceof ClientEvent.Invoked invocation) {
             AwaitedOperation operation = new AwaitedOperation(timeNanos, invocation);
-            byId.put(operation);
+            AwaitedOperation replaced = byId.put(operation);
+            if (replaced != null && replaced.isAwaited()) {
+                unlink(replaced); // no completion can name it
+            }
             return operation;
         }
         return event instanceof ClientEvent completion ? byId.remove(completion.operationId()) : null;

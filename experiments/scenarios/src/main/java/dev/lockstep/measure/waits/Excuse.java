@@ -78,7 +78,7 @@ public enum Excuse {
             OPTIONAL_LIVENESS),
     REAL_THREADS(
             "The run is on real threads, whose queues are not examined",
-            "What overload could cover, unless nothing succeeds or an open loop offers less than the costs allow without batching",
+            "`stability`, and the starvation that overload could cover, unless nothing succeeds or an open loop offers less than the costs allow without batching",
             STARVATION,
             STABILITY),
     SHARED_MACHINE(
@@ -97,7 +97,7 @@ public enum Excuse {
             STABILITY),
     OVERLOAD(
             "A healthy replica or the waiting client is saturated",
-            "The wait, while that holds for a quarter of the limit or half of the wait. Not a kind or key that is rejected promptly, and only writes if 90 % of the other operations succeed promptly",
+            "The wait, while that holds for a quarter of the limit or half of the wait. In `progress`, not a kind or key that is rejected promptly, and only writes if 90 % of the other operations succeed promptly",
             STARVATION,
             FINAL_READS);
 

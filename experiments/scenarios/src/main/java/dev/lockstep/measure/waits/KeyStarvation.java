@@ -43,10 +43,12 @@ final class KeyStarvation {
         }
         boolean isRejection = hasFailed
                 && timeNanos - operation.startNanos <= limits.promptFailure().toNanos();
-        ofRun.computeIfAbsent(kind, KeyStreaks::new).unserved(timeNanos, operation, isRejection);
-        if (operation.startNanos >= period.owedNanos() && period.owesProgressTo(operation.client)) {
+        boolean isOwed = operation.startNanos >= period.owedNanos() && period.owesProgressTo(operation.client);
+        boolean isUnexplained = isOwed && !period.hasFaults();
+        ofRun.computeIfAbsent(kind, KeyStreaks::new).unserved(timeNanos, operation, isRejection, isUnexplained);
+        if (isOwed) {
             owed.computeIfAbsent(kind, KeyStreaks::new)
-                    .unserved(timeNanos, operation, isRejection)
+                    .unserved(timeNanos, operation, isRejection, isUnexplained)
                     .forEach(this::addIfOverdue);
         }
     }
@@ -90,16 +92,11 @@ final class KeyStarvation {
         return overdue.values();
     }
 
-    /**
-     * Returns the oldest streak that has not ended and may be a starvation.
-     *
-     * @param isLossless whether no operation can have been lost by chance
-     */
-    Optional<Streak> suspicion(long endNanos, boolean isLossless) {
-        return Stream.concat(
-                        Stream.concat(ofRun.values().stream(), owed.values().stream())
-                                .flatMap(KeyStreaks::unlikely),
-                        owed.values().stream().filter(streaks -> isLossless).flatMap(KeyStreaks::unexamined))
+    /** Returns the oldest streak that has not ended and may be a starvation. */
+    Optional<Streak> suspicion(long endNanos) {
+        return Stream.concat(ofRun.values().stream(), owed.values().stream())
+                .flatMap(streaks ->
+                        Stream.concat(streaks.unlikely(), streaks.unexamined(1 - limits.deliveryProbability())))
                 .filter(streak -> streak.lastNanos - streak.firstNanos
                         > Math.min(endNanos / 2, limits.suspicious().toNanos()))
                 .min(Comparator.comparingLong(streak -> streak.firstNanos));

@@ -18,6 +18,7 @@ final class KeyStreaks {
     /** A streak that is less likely than this leaves the check undecided. */
     private static final double UNLIKELY = 1e-6;
 
+    private static final int FAR_MORE = 10;
     private static final int MAX_KEYS = 100_000;
 
     private final OperationKind kind;
@@ -26,7 +27,7 @@ final class KeyStreaks {
     /** The operations on any key that was unserved before. With many keys, no single one is used often enough. */
     private Streak repeats = new Streak();
 
-    /** All unserved operations since such a key last recovered. With even more keys, none is used twice. */
+    /** The unserved operations that no fault explains, since such a key last recovered. With even more keys, none is used twice. */
     private Streak unrecovered = new Streak();
 
     private long served;
@@ -77,6 +78,10 @@ final class KeyStreaks {
         }
 
         String describe() {
+            if (equals(unrecovered)) {
+                return operations + " operations of the kind " + Wait.nameOf(kind)
+                        + " failed or got no response, and none succeeded on their keys afterwards; use fewer keys, so that each is tried again";
+            }
             return "no " + Wait.nameOf(kind) + " of key " + lastKey
                     + (hasSeveralKeys ? " or of the other failing keys" : "")
                     + " succeeded from " + DurationText.formatNanos(firstNanos) + " to "
@@ -95,11 +100,13 @@ final class KeyStreaks {
     }
 
     /** Adds an unserved operation, and returns the streaks of earlier ones on its key that it extends. */
-    List<Streak> unserved(long timeNanos, AwaitedOperation operation, boolean isRejection) {
+    List<Streak> unserved(long timeNanos, AwaitedOperation operation, boolean isRejection, boolean isUnexplained) {
         unserved++;
         String key = keyOf(operation);
         Streak ofKey = byKey.size() < MAX_KEYS ? byKey.computeIfAbsent(key, first -> new Streak()) : byKey.get(key);
-        unrecovered.add(timeNanos, operation.client, key, isRejection);
+        if (isUnexplained) {
+            unrecovered.add(timeNanos, operation.client, key, isRejection);
+        }
         if (ofKey == null) {
             return List.of();
         } else if (ofKey.count > 0) {
@@ -114,9 +121,12 @@ final class KeyStreaks {
         return Stream.concat(byKey.values().stream(), Stream.of(repeats)).filter(streak -> streak.chance < UNLIKELY);
     }
 
-    /** Returns the operations whose keys have not been seen to recover, if such operations still occur. */
-    Stream<Streak> unexamined() {
+    /** Returns the operations whose keys have not been seen to recover, if they still occur, and far more often than losses do. */
+    Stream<Streak> unexamined(double lossProbability) {
         return Stream.of(unrecovered)
+                .filter(streak -> streak.isPrompt
+                        || streak.operations
+                                > FAR_MORE * lossProbability * (double) (streak.servedAtLast - streak.servedAtFirst))
                 .filter(streak -> streak.count >= Wait.MIN_FAILURES
                         && served - streak.servedAtLast < streak.servedAtLast - streak.servedAtFirst);
     }

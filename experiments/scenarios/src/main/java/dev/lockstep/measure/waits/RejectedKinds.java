@@ -44,6 +44,7 @@ final class RejectedKinds {
 
         long spanNanos;
         long lastNanos = NEVER;
+        long firstNanos;
         int lastClient;
         String lastReason = "";
     }
@@ -101,7 +102,7 @@ final class RejectedKinds {
             attempts.lastNanos = NEVER;
             return;
         }
-        attempts.rejections++;
+        attempts.firstNanos = attempts.rejections++ == 0 ? timeNanos : attempts.firstNanos;
         attempts.spanNanos += Math.max(0, timeNanos - attempts.lastNanos);
         attempts.lastNanos = timeNanos;
     }
@@ -112,7 +113,7 @@ final class RejectedKinds {
     }
 
     /** Requires an excuse for each kind that was rejected at least this often, and for longer than its limit. */
-    void requireExcuses(int minRejections, Excuses excuses, long endNanos) {
+    void requireExcuses(int minRejections, Excuses excuses) {
         unserved.forEach((kind, attempts) -> {
             if (attempts.rejections >= minRejections
                     && attempts.spanNanos > limits.rejectionLimit().toNanos()) {
@@ -122,8 +123,16 @@ final class RejectedKinds {
                         .rule("never-served")
                         .nodes(attempts.lastClient);
                 Overdue.Facts facts = new Overdue.Facts(-1, period.faultyReplicas(), 1, true, false, true);
-                excuses.require(
-                        new Overdue(TimeLimit.STARVATION, attempts.spanNanos, 0, 0, endNanos, facts, () -> violation));
+                long fromNanos = attempts.firstNanos;
+                new Overdue(
+                                TimeLimit.STARVATION,
+                                limits.rejectionLimit().toNanos(),
+                                fromNanos,
+                                fromNanos,
+                                fromNanos + attempts.spanNanos,
+                                facts,
+                                () -> violation)
+                        .requireThroughout(excuses);
             }
         });
     }

@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +39,9 @@ final class KnownCrashes implements Invariant, PartitionedObserver {
     private final GroupIds groups;
     private final List<Outage> outages = new ArrayList<>();
 
+    /** The index of the outage of each node that is down. */
+    private final Map<Integer, Integer> open = new HashMap<>();
+
     /** The time for which the named known failure kept a node down. */
     record Outage(String failure, int node, int nodeInGroup, long crashNanos, long restartNanos) {
         boolean covers(long timeNanos, Duration recovery) {
@@ -50,6 +55,7 @@ final class KnownCrashes implements Invariant, PartitionedObserver {
     }
 
     synchronized void add(String failure, int node, long timeNanos) {
+        open.put(node, outages.size());
         outages.add(new Outage(failure, node, groups.within(node), timeNanos, NEVER));
     }
 
@@ -68,15 +74,20 @@ final class KnownCrashes implements Invariant, PartitionedObserver {
                 facts.group(),
                 facts.nodes().isEmpty() ? -1 : groups.groupOf(facts.nodes().get(0)));
         Long occurred = facts.occurredNanos();
+        if (occurred != null && wait.invariant().equals(Watchdog.NAME)) {
+            return Optional.empty(); // starvation already allows for the nodes that are down
+        }
         // a wait may be dated by the crash that ended it
         long timeNanos = occurred == null ? nowNanos : occurred - 1;
-        // these checks make their own allowance: for a restart, and for a server's exit
-        Duration recovery = occurred != null && wait.invariant().equals(Watchdog.NAME) ? Duration.ZERO : recovery();
+        Duration recovery = recovery();
+        // the final reads make their own allowance for a server's exit
         int ownServers = wait.invariant().equals(ExternalSystem.FINAL_READS)
                 ? groups.one().servers()
                 : 0;
         return in(group).stream()
                 .filter(outage -> outage.nodeInGroup >= ownServers && outage.covers(timeNanos, recovery))
+                .filter(outage ->
+                        groups.all().isReplica(outage.node) || facts.nodes().contains(outage.node) || ownServers > 0)
                 .findFirst();
     }
 
@@ -116,9 +127,10 @@ final class KnownCrashes implements Invariant, PartitionedObserver {
 
     @Override
     public synchronized void observe(long timeNanos, int node, ProtocolEvent event) {
-        outages.replaceAll(
-                outage -> event instanceof NodeLifecycle.Started && outage.node == node && outage.restartNanos == NEVER
-                        ? new Outage(outage.failure, node, outage.nodeInGroup, outage.crashNanos, timeNanos)
-                        : outage);
+        Integer index = event instanceof NodeLifecycle.Started ? open.remove(node) : null;
+        if (index != null) {
+            Outage outage = outages.get(index);
+            outages.set(index, new Outage(outage.failure, node, outage.nodeInGroup, outage.crashNanos, timeNanos));
+        }
     }
 }

@@ -133,6 +133,7 @@ final class ProgressCheck implements ProgressLimits {
                 && run.plan().administration().isEmpty()
                 && scenario.controllers() == null
                 && !scenario.toleratesExits()
+                && scenario.checks().known() == null
                 && !run.isStepped();
     }
 

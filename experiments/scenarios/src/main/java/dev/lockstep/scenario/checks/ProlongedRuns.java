@@ -111,11 +111,16 @@ public final class ProlongedRuns {
     private void adopt(String check, Attempt repeat) {
         RunChecks checks = original.checks;
         Suspicions left = repeat.checks.suspicions();
-        String where = " (in a repeat of the run with duration=" + DurationText.format(repeat.duration) + ")";
+        Optional<InvariantViolation> laterFailure = repeat.checks.laterFailure();
+        String where = " (in a repeat of the run with duration=" + DurationText.format(repeat.duration)
+                + laterFailure
+                        .map(failure -> ", in which a node failed: " + failure.detail())
+                        .orElse("") + ")";
         InvariantViolation found = repeat.violation;
         // a cleared repeat stops at a point that depends on the machine, so its ledger does not count
         if (left.areCleared() || repeat.has(check, CheckStatus.PASSED)) {
-            if (!left.isInconclusive()) {
+            // a node that has crashed stops leaking
+            if (!left.isInconclusive() && (left.areCleared() || laterFailure.isEmpty())) {
                 checks.withdraw(doubtsOf(check, checks.suspicions().doubts()));
             }
         } else if (found != null && found.invariant().equals(check)) {

@@ -52,6 +52,7 @@ public final class RunChecks {
     private final List<Undecided> withdrawn = new ArrayList<>();
     private final List<CheckResult> adopted = new ArrayList<>();
     private @Nullable InvariantViolation confirmed;
+    private @Nullable InvariantViolation laterFailure;
 
     /**
      * Creates the checks.
@@ -131,8 +132,18 @@ public final class RunChecks {
 
     /** Returns whether a node's failure is known, or later than the run that this one repeats. It then only crashes the node. */
     public boolean toleratesCrash(InvariantViolation failure) {
-        return known.toleratesCrash(failure)
-                || (failure.invariant().equals(FailedCode.NODE) && suspicions().isBeyondOriginal(failure.timeNanos()));
+        if (known.toleratesCrash(failure)) {
+            return true;
+        }
+        boolean isLater =
+                failure.invariant().equals(FailedCode.NODE) && suspicions().isBeyondOriginal(failure.timeNanos());
+        laterFailure = isLater && laterFailure == null ? failure : laterFailure;
+        return isLater;
+    }
+
+    /** Returns the first failure of a node after the end of the run that this one repeats. */
+    Optional<InvariantViolation> laterFailure() {
+        return Optional.ofNullable(laterFailure);
     }
 
     /** Records an undecided outcome that does not come from an invariant, such as a run that may not be repeatable. */

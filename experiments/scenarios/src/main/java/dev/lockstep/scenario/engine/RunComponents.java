@@ -255,7 +255,7 @@ final class RunComponents implements CheckedRun {
     @Override
     public Rerun rerunUnchecked() {
         Scenario unchecked = recordedScenario().toBuilder()
-                .checks(scenario.checks().withoutAny())
+                .checks(scenario.checks().withoutAny().withKnownOf(scenario.checks()))
                 .unvalidated();
         WiredSimulation rerun = WiredSimulation.of(unchecked, seed, Duration.ZERO, List.of());
         return new Rerun(rerun.simulation(), rerun.components().network());

@@ -70,7 +70,7 @@ final class LoadSampling {
     /** Returns the load of a repeat, or the means of the whole run if there can be none. */
     private ResourceLoad repeat() {
         ResourceLoad means = loadOf(host, run.network());
-        means.sample(host.nowNanos());
+        means.sampleOnce(host.nowNanos());
         if (host.hooks().hasExitActions()) {
             return means;
         }

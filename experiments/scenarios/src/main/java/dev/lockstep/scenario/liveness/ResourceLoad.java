@@ -88,6 +88,12 @@ public final class ResourceLoad {
         }
     }
 
+    /** Takes the only sample of a run. It does not show when a resource was saturated, so any time counts. */
+    void sampleOnce(long endNanos) {
+        sample(endNanos);
+        saturated.values().forEach(ofNode -> ofNode.values().forEach(slots -> slots.set(0, slotOf(endNanos))));
+    }
+
     /**
      * Returns a resource if, for at least {@code minNanos} of an interval, some resource of these nodes was saturated. They need not be
      * the same throughout, because a leader moves, and an operation crosses several connections in turn.
