@@ -10,7 +10,7 @@ import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
-import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.scenario.liveness.HealingTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

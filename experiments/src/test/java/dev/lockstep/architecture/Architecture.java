@@ -186,7 +186,11 @@ final class Architecture {
                 .haveNameNotMatching(".*\\.(" + String.join("|", facades) + ")(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(below("scenario.engine"), below("scenario.results"), below("scenario.checks"));
+                .resideInAnyPackage(
+                        below("scenario.engine"),
+                        below("scenario.results"),
+                        below("scenario.checks"),
+                        below("scenario.liveness"));
     }
 
     /** Whoever has no jqwik misses nothing but property tests. */

@@ -17,7 +17,7 @@ import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.scenario.liveness.HealingTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,6 +19,8 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.faults.ClockDrift;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import dev.lockstep.scenario.liveness.Environment;
+import dev.lockstep.scenario.liveness.FaultTimes;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
@@ -154,7 +156,7 @@ public final class FaultModel {
     }
 
     /** Returns whether the offered load never exceeds what the cluster sustains without batching. */
-    public boolean isWithinCapacity() {
+    boolean isWithinCapacity() {
         // if keys decide the group, one group may get all operations
         int groups = scenario.routesByKey() ? 1 : scenario.groups();
         return peakRate(scenario.workload()) <= groups * environment.capacity();

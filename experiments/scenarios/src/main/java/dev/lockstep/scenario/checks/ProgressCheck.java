@@ -19,6 +19,7 @@ import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
+import dev.lockstep.scenario.liveness.Environment;
 import dev.lockstep.scenario.liveness.RunExcuses;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;

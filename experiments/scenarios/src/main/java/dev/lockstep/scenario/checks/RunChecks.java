@@ -62,7 +62,7 @@ public final class RunChecks {
      */
     public RunChecks(CheckedRun run, boolean isResumed, boolean hasProcesses) {
         this.run = run;
-        this.excuses = new RunExcuses(run);
+        this.excuses = new RunExcuses(run, () -> new FaultModel(run.scenario()).isWithinCapacity());
         this.settings = run.scenario().checks();
         this.known = new KnownFailures(run.scenario());
         this.deployment = run.scenario().deployment();

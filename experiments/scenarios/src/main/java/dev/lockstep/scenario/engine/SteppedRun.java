@@ -21,7 +21,7 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
-import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.scenario.liveness.HealingTimes;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.scenario.syntax.FaultTypeNames;
 import java.time.Duration;

@@ -4,8 +4,6 @@ import com.google.common.base.Suppliers;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.ModeledNetwork;
-import dev.lockstep.scenario.checks.CheckedRun;
-import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,7 +26,7 @@ final class LoadSampling {
     /** On a shared machine, a delay is noticeable if it exceeds the shortest timeout divided by this. */
     private static final int DELAYS_PER_TIMEOUT = 10;
 
-    private final CheckedRun run;
+    private final InspectedRun run;
     private final Simulation host;
     private final long intervalNanos;
 
@@ -38,7 +36,7 @@ final class LoadSampling {
     private final Supplier<ResourceLoad> repeated = Suppliers.memoize(this::repeat);
 
     /** Creates the sampling of a run, which is live if deadlines depend on the load. */
-    LoadSampling(CheckedRun run, Simulation host, boolean isNeededLive) {
+    LoadSampling(InspectedRun run, Simulation host, boolean isNeededLive) {
         this.run = run;
         this.host = host;
         this.intervalNanos = Math.max(
@@ -74,7 +72,7 @@ final class LoadSampling {
         if (host.hooks().hasExitActions()) {
             return means;
         }
-        CheckedRun.Rerun rerun = run.rerunUnchecked();
+        InspectedRun.Rerun rerun = run.rerunUnchecked();
         try (Simulation simulation = rerun.simulation()) {
             ResourceLoad load = loadOf(simulation, rerun.network());
             for (long timeNanos = intervalNanos; timeNanos <= host.nowNanos(); timeNanos += intervalNanos) {

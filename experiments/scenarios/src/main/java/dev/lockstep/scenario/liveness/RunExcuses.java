@@ -18,14 +18,12 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.RecoveryThrottled;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
-import dev.lockstep.scenario.checks.CheckedRun;
-import dev.lockstep.scenario.checks.Environment;
-import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -45,11 +43,12 @@ public final class RunExcuses implements Observer {
 
     private static final long THROTTLE_RESOLUTION_NANOS = 100_000_000;
 
-    private final CheckedRun run;
+    private final InspectedRun run;
     private final Deployment<?> deployment;
     private final GroupIds groups;
     private final String omitted = System.getProperty(WITHOUT, "");
     private final Supplier<Boolean> givesUpEarly;
+    private final BooleanSupplier isWithinCapacity;
 
     private @Nullable Synchrony synchrony;
     private long longestBoundNanos;
@@ -58,7 +57,8 @@ public final class RunExcuses implements Observer {
     private @Nullable LoadSampling load;
     private @Nullable ResourceLoad hops;
 
-    public RunExcuses(CheckedRun run) {
+    public RunExcuses(InspectedRun run, BooleanSupplier isWithinCapacity) {
+        this.isWithinCapacity = isWithinCapacity;
         this.run = run;
         this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
@@ -214,7 +214,7 @@ public final class RunExcuses implements Observer {
         }
 
         private boolean mayBeOverloaded(Overdue wait) {
-            boolean isLight = run.scenario().workload().isOpen() && new FaultModel(run.scenario()).isWithinCapacity();
+            boolean isLight = run.scenario().workload().isOpen() && isWithinCapacity.getAsBoolean();
             return wait.limit() == TimeLimit.STABILITY
                     || (!wait.facts().rulesOutOverload() && !isLight && run.succeededOperations() > 0);
         }

@@ -10,7 +10,7 @@ import dev.lockstep.fault.PreviousRoles;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.liveness.Environment;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lockstep.explore.generate;
 
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.liveness.Environment;
 import java.time.Duration;
 
 /**

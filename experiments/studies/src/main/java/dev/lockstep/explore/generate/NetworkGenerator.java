@@ -12,7 +12,7 @@ import dev.lockstep.network.Retransmission;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.CongestionControl;
 import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.liveness.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -5,7 +5,7 @@ import dev.lockstep.data.Comparators;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.liveness.Environment;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.KeyChoice;

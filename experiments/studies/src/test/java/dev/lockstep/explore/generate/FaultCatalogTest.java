@@ -8,7 +8,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.liveness.Environment;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

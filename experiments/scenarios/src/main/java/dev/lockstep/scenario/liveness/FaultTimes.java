@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -45,7 +45,7 @@ public final class FaultTimes {
      * @param recoversByReboot whether a reboot makes a Byzantine replica correct again
      * @param needsNoQuorum whether the surviving nodes make progress regardless of how many have crashed permanently
      */
-    static Optional<Duration> healed(
+    public static Optional<Duration> healed(
             FaultPlan plan, Cluster cluster, int tolerated, boolean recoversByReboot, boolean needsNoQuorum) {
         if (byzantineReplicas(plan, cluster, recoversByReboot) > tolerated) {
             return Optional.empty();
@@ -214,7 +214,7 @@ public final class FaultTimes {
      * Returns the maximum number of replicas that are Byzantine at the same time. Each fault that targets a role may
      * hit a different replica.
      */
-    static long byzantineReplicas(FaultPlan plan, Cluster cluster, boolean recoversByReboot) {
+    public static long byzantineReplicas(FaultPlan plan, Cluster cluster, boolean recoversByReboot) {
         List<NodeFault> changes = plan.faults().stream()
                 .filter(fault -> FaultType.of(fault).category() == FaultType.Category.ATTACKS
                         || FaultType.of(fault) == FaultType.REBOOT)

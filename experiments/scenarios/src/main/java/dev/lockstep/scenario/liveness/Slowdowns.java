@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.Comparators;

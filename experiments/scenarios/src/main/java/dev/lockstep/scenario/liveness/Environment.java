@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -109,7 +109,7 @@ public final class Environment {
     }
 
     /** Returns the time that a replica takes to handle one message and sync, if no other uses its machine. */
-    public double unsharedWorkNanos() {
+    double unsharedWorkNanos() {
         return broadcastNanos() + slowSyncNanos + writeNanos();
     }
 
@@ -159,7 +159,7 @@ public final class Environment {
     }
 
     /** Returns the time that a long burst of losses, or the retransmissions of one message, can add to an operation. */
-    Duration lossRecovery() {
+    public Duration lossRecovery() {
         return synchronousHop()
                 .map(longest -> longest.minus(hop()))
                 .orElseGet(() -> Duration.ofNanos((long) burstNanos()));

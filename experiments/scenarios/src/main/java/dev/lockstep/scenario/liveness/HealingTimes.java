@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.Comparators;
@@ -57,7 +57,7 @@ public final class HealingTimes {
     }
 
     /** Returns the reason why {@link #healed} is empty. */
-    String whyNotHealed() {
+    public String whyNotHealed() {
         if (isStepped) {
             return "a step test has no fault plan from which the healing time could be derived";
         }
@@ -75,7 +75,7 @@ public final class HealingTimes {
      * Returns when links, disks and CPUs have recovered from the faults that end by {@code time}, but no earlier than
      * {@code time}.
      */
-    Duration settledAfter(Duration time) {
+    public Duration settledAfter(Duration time) {
         return settlingTimes.get().after(time);
     }
 
@@ -91,12 +91,12 @@ public final class HealingTimes {
      * Returns when all faults have healed except the last one that cuts a single link, or empty if there is no such
      * fault.
      */
-    Optional<Duration> healedExceptOneLink() {
+    public Optional<Duration> healedExceptOneLink() {
         return FaultTimes.withoutLastLinkCut(plan.faults()).flatMap(this::healed);
     }
 
     /** Like {@link #healed()}, but ignores a last {@code heal} that ends no fault. */
-    Optional<Duration> lastEffect() {
+    public Optional<Duration> lastEffect() {
         List<Fault> faults = new ArrayList<>(plan.faults().faults());
         faults.stream()
                 .filter(fault -> FaultType.of(fault) == FaultType.HEAL)
@@ -112,7 +112,7 @@ public final class HealingTimes {
     }
 
     /** Returns when the faults that a run has injected have healed and every node is back. A trigger may stay armed. */
-    Optional<Duration> healedCompletely(FaultPlan injected) {
+    public Optional<Duration> healedCompletely(FaultPlan injected) {
         return healed(
                 new FaultPlan(injected.faults().stream()
                         .filter(fault -> !FaultType.of(fault).injectsFaults())

@@ -1,4 +1,4 @@
-package dev.lockstep.scenario.checks;
+package dev.lockstep.scenario.liveness;
 
 import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;

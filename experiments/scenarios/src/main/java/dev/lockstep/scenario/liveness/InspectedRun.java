@@ -1,0 +1,32 @@
+package dev.lockstep.scenario.liveness;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.RunPlan;
+import dev.lockstep.scenario.Scenario;
+
+/** The parts of a run in which excuses are sought. */
+public interface InspectedRun {
+
+    Scenario scenario();
+
+    /** Returns the nodes of the run, with the preloaded records. */
+    Cluster cluster();
+
+    RunPlan plan();
+
+    ModeledNetwork network();
+
+    /** Returns whether a step test drives the run, and can add faults and operations that the plan does not list. */
+    boolean isStepped();
+
+    /** Returns the number of measured operations that have succeeded so far. */
+    long succeededOperations();
+
+    /** Builds the same run again with its checks disabled. The caller must close the simulation. */
+    Rerun rerunUnchecked();
+
+    /** A simulation that has not started yet, and its network. */
+    record Rerun(Simulation simulation, ModeledNetwork network) {}
+}
