@@ -12,6 +12,7 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Protocol;
@@ -273,6 +274,9 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
                 case READS -> invoke.operation().isReadOnly();
                 case WRITES -> !invoke.operation().isReadOnly();
                 case ONE_CLIENT -> context.id() == cluster.replicas() + 1;
+                case SOME_KEYS ->
+                    invoke.operation() instanceof KeyValueOperation keyed
+                            && keyed.key().hashCode() % 2 != 0;
                 case ONE_SIZE -> cluster.replicas() == DEFECTIVE_SIZE;
                 case DURING_LOAD -> isLoaded;
                 case FROM_LOAD_ON -> wasLoaded;

@@ -6,6 +6,7 @@ public enum Defect {
     WRONG_READS(Symptom.WRONG, Scope.READS),
     LOST_WRITES(Symptom.WRONG, Scope.WRITES),
     WRONG_FOR_ONE_CLIENT(Symptom.WRONG, Scope.ONE_CLIENT),
+    WRONG_FOR_SOME_KEYS(Symptom.WRONG, Scope.SOME_KEYS),
     WRONG_AT_ONE_SIZE(Symptom.WRONG, Scope.ONE_SIZE),
     WRONG_UNDER_LOAD(Symptom.WRONG, Scope.DURING_LOAD),
     WRONG_LATE(Symptom.WRONG, Scope.LATE),
@@ -36,6 +37,8 @@ public enum Defect {
         WRITES,
         /** The second client. */
         ONE_CLIENT,
+        /** Every other key, including {@code k0}. */
+        SOME_KEYS,
         /** Clusters of {@link CanaryProtocol#DEFECTIVE_SIZE} replicas. */
         ONE_SIZE,
         /** While a client invokes about 100 operations per second or more. */

@@ -65,7 +65,7 @@ public final class CanaryServer {
     /** A request consists of the client, the key and, for a write, the value. */
     private String respond(String[] request) throws InterruptedException {
         boolean isRead = request.length == 2;
-        if (isAffected(Integer.parseInt(request[0]), isRead)) {
+        if (isAffected(Integer.parseInt(request[0]), request[1], isRead)) {
             switch (symptom) {
                 case "WRONG" -> {
                     return isRead ? "garbage" : "";
@@ -85,7 +85,7 @@ public final class CanaryServer {
         }
     }
 
-    private boolean isAffected(int client, boolean isRead) {
+    private boolean isAffected(int client, String key, boolean isRead) {
         boolean isLoaded = isLoaded(client);
         String scope = System.getProperty("scope");
         return switch (scope) {
@@ -93,6 +93,7 @@ public final class CanaryServer {
             case "READS" -> isRead;
             case "WRITES" -> !isRead;
             case "ONE_CLIENT" -> client == servers + 1;
+            case "SOME_KEYS" -> key.hashCode() % 2 != 0;
             case "ONE_SIZE" -> servers == Integer.getInteger("defectiveSize");
             case "DURING_LOAD" -> isLoaded;
             case "FROM_LOAD_ON" -> wasLoaded;

@@ -54,6 +54,7 @@ public final class LogStore {
         EVERY_WRITE,
         EVERY_APPEND,
         WRITE_OF_ONE_CLIENT,
+        WRITE_TO_SOME_KEYS,
         WRITE_AFTER_THE_FIRST_FEW,
         WRITE_AFTER_A_RESTART,
         EVERY_THIRD_WRITE,
@@ -133,7 +134,7 @@ public final class LogStore {
             return values.getOrDefault(fields[2], "");
         }
         writes++;
-        if (isVictim(Integer.parseInt(fields[0]), fields[1])) {
+        if (isVictim(Integer.parseInt(fields[0]), fields[1], fields[2])) {
             return has(Failure.HANGS) ? NO_RESPONSE : has(Failure.THROWS) ? ERROR : REJECTED;
         }
         boolean timesOut = settings.contains(TIMEOUTS) && (writes == FEW || writes == FEW + 1);
@@ -145,10 +146,11 @@ public final class LogStore {
         return timesOut ? NO_RESPONSE : "";
     }
 
-    private boolean isVictim(int client, String kind) {
+    private boolean isVictim(int client, String kind, String key) {
         return has(Victims.EVERY_WRITE)
                 || (has(Victims.EVERY_APPEND) && kind.equals("append"))
                 || (has(Victims.WRITE_OF_ONE_CLIENT) && client % 2 == 0)
+                || (has(Victims.WRITE_TO_SOME_KEYS) && key.compareTo("k4") < 0)
                 || (has(Victims.WRITE_AFTER_THE_FIRST_FEW) && writes > FEW)
                 || (has(Victims.WRITE_AFTER_A_RESTART) && hasRestarted)
                 || (has(Victims.EVERY_THIRD_WRITE) && writes % 3 == 0)

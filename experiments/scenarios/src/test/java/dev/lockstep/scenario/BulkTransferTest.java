@@ -78,24 +78,6 @@ class BulkTransferTest {
     }
 
     @Test
-    void aQuorumThatWaitsForAThrottledSnapshotIsNoViolation() {
-        RunResult result = run("""
-                protocol: raft
-                nodes: 3
-                clients: 1
-                options:
-                  initialState: {term: 1, leader: 0}
-                  snapshots: {everyEntries: 5, trailingEntries: 0, bytesPerSecond: 1000}
-                workload: {openLoop: {rate: 2, operations: {readShare: 0, valueSize: 20kB}}}
-                faults: [{crash: {node: 2, at: 1s, restartAfter: 9s}}, {crash: {node: 1, at: 11s}}]
-                duration: 130s
-                """);
-
-        assertPassedExcept(result, "progress");
-        assertThat(result.undecided().toString()).contains("a throttle was delaying");
-    }
-
-    @Test
     void aFaultDelaysSmallAndLargeMessagesOfATypeBehindACongestionWindow() {
         for (String size : List.of("10B", "20kB")) {
             RunResult result = run("""

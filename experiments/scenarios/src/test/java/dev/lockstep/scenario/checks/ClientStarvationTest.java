@@ -176,13 +176,6 @@ class ClientStarvationTest {
         assertThat(check.reason()).contains("was overloaded");
     }
 
-    @Test
-    void aCollapseUnderOverloadIsUndecided() {
-        CheckResult check = progress("costs.receiveMessage=100ms", "options.givesUp=true");
-
-        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{recovery: 10s}", "{liveness: {from: 3s, within: 20s}}"})
     void aSyncThatOutlastsOverlappingSlowFaultsIsNoViolation(String checks) {

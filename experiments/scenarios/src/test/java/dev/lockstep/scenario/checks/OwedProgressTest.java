@@ -2,7 +2,6 @@ package dev.lockstep.scenario.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -55,52 +54,6 @@ class OwedProgressTest {
                 TWO_REMOVALS,
                 "faults=[" + crashes + ", {dropMessages: {type: AppendEntries, at: 9s, share: 0.999999}}]");
         assertThat(stalled.violations()).singleElement().asString().contains("no progress since");
-    }
-
-    @Test
-    void aClientWhoseRequestsAreShedIsUndecided() {
-        RunResult result = run(
-                "clients=40",
-                "options.requests.maxUncommitted=1",
-                "workload.openLoop.rate=300",
-                "disk.fsync=50ms",
-                "duration=50s");
-
-        Verdicts.assertPassedExcept(result, "progress");
-    }
-
-    @Test
-    void aRemovedServerMayDisruptAClusterWithoutPreVotesOrStickiness() {
-        RunResult result = run(
-                REMOVAL,
-                "options.elections={preVote: false, stickiness: false}",
-                "faults=[{isolate: {node: 1, at: 1s, lasts: 6s}}]",
-                "checks.synchronousHop=20ms",
-                "checks.watchdog=2m",
-                "duration=60s");
-
-        Verdicts.assertPassedExcept(result, "steady-leadership", "progress");
-    }
-
-    @Test
-    void aClientMayGiveUpDuringTheElectionAfterAnOutage() {
-        Verdicts.assertPassed(run(
-                "options.giveUpAfter=100ms",
-                "workload.openLoop.rate=20",
-                "checks.synchronousHop=20ms",
-                "duration=60s",
-                "faults=[{crash: {node: [0, 1, 2], at: 3s, lasts: 1s}}]"));
-    }
-
-    @Test
-    void clientsThatGiveUpWithinARoundTripViolateNoGeneratedDeadline() {
-        RunResult result = run(
-                "options.giveUpAfter=50ms",
-                "network.topology.mesh.delay=20ms",
-                "checks={watchdog: null, synchronousHop: 25ms, liveness: {from: 1s, within: 10s, optional: true}}");
-
-        assertThat(result.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(result.undecided()).asString().contains("giveUpAfter is shorter");
     }
 
     @Test

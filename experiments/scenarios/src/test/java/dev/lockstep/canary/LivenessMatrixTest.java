@@ -1,0 +1,290 @@
+package dev.lockstep.canary;
+
+import static dev.lockstep.scenario.CheckStatus.FAILED;
+import static dev.lockstep.scenario.CheckStatus.PASSED;
+import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.google.common.base.Splitter;
+import dev.lockstep.canary.Circumstance.Place;
+import dev.lockstep.measure.waits.Excuse;
+import dev.lockstep.measure.waits.TimeLimit;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.NeglectfulRaft.Victims;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** Total and partial liveness defects against each check, alone and with each {@link Excuse} that applies to the check. */
+@Tag("slow")
+@Tag("canary")
+class LivenessMatrixTest {
+
+    private static final boolean IS_COMPLETE = "all".equals(System.getProperty("canary"));
+
+    /** With these timeouts, every defect outlasts the liveness bound of Raft. */
+    private static final String RAFT = """
+            protocol: neglectful-raft
+            nodes: 3
+            clients: 2
+            options: {raft: {electionTimeoutMin: 200ms, electionTimeoutMax: 400ms, heartbeatInterval: 50ms, retryTimeout: 400ms, initialState: {term: 1, leader: 0}}}
+            workload: {openLoop: {rate: 100}}
+            duration: 70s
+            """;
+
+    private enum Scope {
+        NO_DEFECT(Victims.NONE, 10),
+        NO_DEFECT_WITH_THE_DEFAULT_KEYS(Victims.NONE, 10_000),
+        NO_DEFECT_WITH_A_MILLION_KEYS(Victims.NONE, 1_000_000),
+        TOTAL(Victims.ALL, 10),
+        ONE_GROUP(Victims.ALL, 10),
+        LATE(Victims.ALL, 10),
+        FOR_A_WHILE(Victims.ALL, 10),
+        ONE_CLIENT(Victims.LAST_CLIENT, 10),
+        READS(Victims.READS, 10),
+        WRITES(Victims.WRITES, 10),
+        ONE_OF_TEN_KEYS(Victims.FIRST_KEY, 10),
+        HALF_OF_TEN_KEYS(Victims.HALF_OF_THE_KEYS, 10),
+        HALF_OF_THE_DEFAULT_KEYS(Victims.HALF_OF_THE_KEYS, 10_000),
+        HALF_OF_A_MILLION_KEYS(Victims.HALF_OF_THE_KEYS, 1_000_000);
+
+        final Victims victims;
+        final int keys;
+
+        Scope(Victims victims, int keys) {
+            this.victims = victims;
+            this.keys = keys;
+        }
+    }
+
+    /** Each check runs alone, so that no other can fail in its place. */
+    private enum Check {
+        PROGRESS("progress", TimeLimit.STARVATION, "{}"),
+        SHORT_WATCHDOG("progress", TimeLimit.STALL, "{watchdog: 5s}"),
+        RECOVERY("recovery", TimeLimit.FIXED_DEADLINE, "{watchdog: null, recovery: 5s}"),
+        SYNCHRONOUS_HOP("recovery", TimeLimit.DERIVED_RECOVERY, "{watchdog: null, synchronousHop: 50ms}"),
+        LIVENESS("liveness", TimeLimit.FIXED_DEADLINE, "{watchdog: null, liveness: {from: 1s, within: 5s}}"),
+        OPTIONAL_LIVENESS(
+                "liveness",
+                TimeLimit.OPTIONAL_LIVENESS,
+                "{watchdog: null, liveness: {from: 8s, within: 25s, optional: true}}");
+
+        final String reported;
+        final TimeLimit limit;
+        final String settings;
+
+        Check(String reported, TimeLimit limit, String settings) {
+            this.reported = reported;
+            this.limit = limit;
+            this.settings = settings;
+        }
+    }
+
+    private record Cell(Check check, Circumstance circumstance, Scope scope, boolean rejects) {
+
+        String changes() {
+            int groups = scope == Scope.ONE_GROUP || circumstance.needsTwoGroups() ? 2 : 1;
+            int rate = groups * (scope.keys > 10 ? 100 : 30);
+            String period = switch (scope) {
+                case LATE -> "options.from=35s";
+                case FOR_A_WHILE -> "options.from=20s; options.until=55s";
+                default -> circumstance.place() == Place.EARLIER ? "options.from=12s" : "";
+            };
+            return String.join(
+                    "; ",
+                    "groups=%d; nodes=%d; clients=%d".formatted(groups, 3 * groups, 2 * groups),
+                    "options.groups=%d; options.victims=%s; options.rejects=%s"
+                            .formatted(groups, scope.victims, rejects),
+                    "workload.openLoop={rate: %d, operations: {keys: {count: %d}}}".formatted(rate, scope.keys),
+                    "checks=" + check.settings,
+                    period,
+                    circumstance
+                            .changes()
+                            .replace("RATE", String.valueOf(rate))
+                            .replace("CLIENT", String.valueOf(3 * groups)));
+        }
+
+        /** Returns whether the documented bound of the excuse includes the defect, or no key is used often enough. */
+        boolean mayBeUndecided() {
+            boolean hasCompetitors = scope.victims != Victims.ALL && scope != Scope.WRITES;
+            return circumstance.is(Excuse.BEYOND_FAULT_MODEL)
+                    || circumstance.is(Excuse.ADMINISTRATION)
+                    || (circumstance.is(Excuse.IMPATIENT_CLIENTS) && rejects)
+                    || (circumstance.is(Excuse.LOAD_SHEDDING) && hasCompetitors)
+                    || (scope == Scope.HALF_OF_A_MILLION_KEYS && check.reported.equals("progress"));
+        }
+
+        void verify(RunResult result) {
+            String description = changes() + "\n" + result.violations() + result.undecided();
+            if (scope.victims == Victims.NONE) {
+                assertThat(result.status())
+                        .as(description)
+                        .isIn(
+                                circumstance.place() == Place.EARLIER || circumstance.excuse() == null
+                                        ? List.of(PASSED)
+                                        : List.of(PASSED, UNDECIDED));
+            } else if (result.status() == UNDECIDED && mayBeUndecided()) {
+                assertThat(result.undecided())
+                        .as(description)
+                        .anyMatch(part -> part.check().equals(check.reported)
+                                && !part.about().startsWith("group 1"));
+            } else {
+                assertThat(result.status()).as(description).isEqualTo(FAILED);
+                Violation violation = result.violations().get(0);
+                assertThat(violation.invariant()).as(description).isEqualTo(check.reported);
+                assertThat(violation.detail()).as(description).doesNotContain("in group 1");
+                if (check == Check.SHORT_WATCHDOG && scope.victims == Victims.ALL && !rejects) {
+                    assertThat(violation.facts().rule()).as(description).isEqualTo("stalled");
+                }
+            }
+        }
+
+        DynamicTest test() {
+            return dynamicTest(toString(), () -> verify(Runner.run(scenario(changes()), 1)));
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aDefectNeverPasses() {
+        return sample(cells().filter(cell -> cell.scope.victims != Victims.NONE).map(Cell::test), 40);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theSameSystemWithoutADefectDoesNotFail() {
+        return sample(
+                cells().filter(cell -> cell.scope.victims == Victims.NONE && !cell.rejects)
+                        .map(Cell::test),
+                10);
+    }
+
+    /** With its default timeouts, the bound of Raft is over a minute. */
+    @TestFactory
+    Stream<DynamicTest> aLongOutageWithinTheBoundOfTheProtocolDoesNotPass() {
+        return Stream.of(
+                        // the group has long recovered from the fault
+                        "faults=[pause: {node: 2, at: 2s, lasts: 100ms}]; options={victims: ALL, from: 100s, until: 150s}; duration=160s",
+                        "checks={watchdog: null, synchronousHop: 50ms}; options={victims: ALL, from: 12s}")
+                .map(changes -> dynamicTest(changes, () -> {
+                    Scenario scenario =
+                            scenario(changes + "; options.raft={electionTimeoutMin: 1s, electionTimeoutMax: 2s}");
+                    assertThat(Runner.run(scenario, 1).status()).isIn(FAILED, UNDECIDED);
+                }));
+    }
+
+    /** The runs mostly wait, so they run in parallel. */
+    @TestFactory
+    Stream<DynamicTest> realThreadsExcuseNoDefectUnderALightLoad() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Scope scope :
+                IS_COMPLETE ? EnumSet.range(Scope.ONE_CLIENT, Scope.HALF_OF_TEN_KEYS) : EnumSet.noneOf(Scope.class)) {
+            for (boolean rejects : List.of(false, true)) {
+                Cell cell = new Cell(Check.PROGRESS, Circumstance.NONE, scope, rejects);
+                Scenario scenario = scenario(cell.changes() + "; workload.openLoop.rate=100; duration=12s");
+                FutureTask<RunResult> result = new FutureTask<>(() -> onRealThreads(scenario));
+                new Thread(result, cell.toString()).start();
+                tests.add(dynamicTest("real " + cell, () -> cell.verify(result.get())));
+            }
+        }
+        return tests.stream();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> failuresThatDoNotDependOnTheKeyStarveNoKey() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Victims victims : List.of(Victims.RANDOM, Victims.RANDOM_BURSTS)) {
+            for (double share : List.of(0.05, 0.5, 0.95)) {
+                for (boolean rejects : List.of(false, true)) {
+                    String failures = "options.victims=%s; options.share=%s; options.rejects=%s; "
+                            .formatted(victims, share, rejects);
+                    keyChoices()
+                            .map(keys -> failures + keys)
+                            .forEach(changes -> tests.add(dynamicTest(
+                                    changes.substring(0, Math.min(160, changes.length())),
+                                    () -> assertNoKeyStarves(changes))));
+                }
+            }
+        }
+        return sample(tests.stream(), 6);
+    }
+
+    private static Stream<String> keyChoices() {
+        Stream<String> generated = Stream.of(
+                        "keys={count: 10}",
+                        "keys={count: 300}",
+                        "keys={count: 10000}",
+                        "keys={count: 10, choice: ZIPFIAN}",
+                        "keys={count: 10000, choice: ZIPFIAN}",
+                        "writes={put: 0, insert: 1}")
+                .map(mix -> "workload.openLoop.operations." + mix);
+        String roundRobin = IntStream.range(0, 3_000)
+                .mapToObj(i -> "{at: %dms, client: %d, kind: GET, key: k%d}".formatted(1_000 + 10 * i, i % 2, i % 25))
+                .collect(Collectors.joining(", ", "duration=31s; workload={script: [", "]}"));
+        return Stream.concat(generated, Stream.of(roundRobin));
+    }
+
+    /** A long burst of failures may starve a client. */
+    private static void assertNoKeyStarves(String changes) {
+        RunResult result = Runner.run(scenario(changes), SampleSize.firstSeed());
+
+        assertThat(result.operations().succeeded()).isPositive();
+        assertThat(result.violations())
+                .allMatch(violation -> violation.facts().rule().equals("client-starved"));
+    }
+
+    private static Stream<Cell> cells() {
+        List<Cell> cells = new ArrayList<>();
+        for (Check check : Check.values()) {
+            Stream<Circumstance> excused = Stream.of(Excuse.values())
+                    .filter(excuse -> excuse.appliesTo(check.limit))
+                    .flatMap(Circumstance::of);
+            for (Circumstance circumstance :
+                    Stream.concat(Stream.of(Circumstance.NONE), excused).toList()) {
+                for (Scope scope : Scope.values()) {
+                    if (scope != Scope.TOTAL || !circumstance.needsTwoGroups()) {
+                        cells.add(new Cell(check, circumstance, scope, false));
+                        cells.add(new Cell(check, circumstance, scope, true));
+                    }
+                }
+            }
+        }
+        return cells.stream();
+    }
+
+    private static Stream<DynamicTest> sample(Stream<DynamicTest> tests, int size) {
+        List<DynamicTest> all = new ArrayList<>(tests.toList());
+        Collections.shuffle(all, new Random(SampleSize.firstSeed()));
+        return all.stream().limit(IS_COMPLETE ? all.size() : size);
+    }
+
+    private static Scenario scenario(String changes) {
+        return ScenarioTree.parse(RAFT)
+                .with(Splitter.onPattern("; |\n").omitEmptyStrings().splitToList(changes))
+                .bind();
+    }
+
+    static RunResult onRealThreads(Scenario scenario) {
+        return RealRun.withoutLeakCheck(scenario, 1, Machinery.inMemory(Threads.pool(2)), Duration.ZERO)
+                .execute(ProgressListener.NONE)
+                .asRunResult();
+    }
+}
