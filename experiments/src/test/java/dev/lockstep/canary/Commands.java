@@ -34,7 +34,8 @@ final class Commands {
         PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         int exitCode = Lockstep.execute(words, stream, stream);
         String text = bytes.toString(StandardCharsets.UTF_8);
-        assertThat(exitCode).as(text).isIn(0, 1);
+        boolean isUndecided = text.contains("has no verdict") && !text.contains("a check threw");
+        assertThat(exitCode).as(text).isIn(isUndecided ? List.of(2) : List.of(0, 1));
         return new Report(exitCode == 1, text);
     }
 

@@ -173,6 +173,16 @@ public final class Recovery implements Invariant {
         } else if (due != null && due.startNanos < endNanos - boundNanos) {
             return List.of(
                     new Undecided(NAME, about, waits.pending(), "a backlog was still draining when the run ended"));
+        } else if (due != null
+                && endNanos - due.startNanos
+                        > Math.max(Wait.MIN_STALL_NANOS, Math.min(boundNanos, endNanos - healedNanos) / 2)
+                && succeeded > 0) {
+            String since = DurationText.formatNanos(due.startNanos);
+            return List.of(new Undecided(
+                    NAME,
+                    about,
+                    waits.pending(),
+                    "the run ended before the deadline of one that is pending since " + since));
         }
         if (succeeded > 0 || hasNoCorrectClient() || (anySuccess.hasOccurred() && isIdle())) {
             return List.of();

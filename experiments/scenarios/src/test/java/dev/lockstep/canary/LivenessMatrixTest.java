@@ -131,7 +131,8 @@ class LivenessMatrixTest {
                     || circumstance.is(Excuse.ADMINISTRATION)
                     || (circumstance.is(Excuse.IMPATIENT_CLIENTS) && rejects)
                     || (circumstance.is(Excuse.LOAD_SHEDDING) && hasCompetitors)
-                    || (scope == Scope.HALF_OF_A_MILLION_KEYS && check.reported.equals("progress"));
+                    || (scope == Scope.HALF_OF_A_MILLION_KEYS
+                            && (check.reported.equals("progress") || (rejects && check.reported.equals("liveness"))));
         }
 
         void verify(RunResult result) {

@@ -203,7 +203,10 @@ public final class ClientStarvation {
     private void addIfOverdue(Wait wait, long fromNanos, long untilNanos, int failures) {
         long nanos = untilNanos - fromNanos;
         boolean wereOthersServed = waits.wereOthersServed(wait);
-        Duration limit = nanos <= MIN_LIMIT_NANOS ? ProgressLimits.MIN_LIMIT : period.limit(wereOthersServed);
+        boolean hadRecovered =
+                wait.lastSuccessNanos - period.owedNanos() > limits.limit().toNanos();
+        Duration limit =
+                nanos <= MIN_LIMIT_NANOS ? ProgressLimits.MIN_LIMIT : period.limit(wereOthersServed || hadRecovered);
         if (nanos <= limit.toNanos() || !period.owesProgressTo(wait.client) || isUnsupported(wait.kind)) {
             return;
         }
@@ -302,11 +305,9 @@ public final class ClientStarvation {
     public boolean hasOpenWait(long beforeNanos, long endNanos, boolean willHeal) {
         boolean endsExcused =
                 overdue.keySet().stream().anyMatch(episode -> episode.sinceNanos == episode.row.sinceNanos);
-        boolean hasOpenKeys = keys.overdue().isEmpty()
-                && keys.suspicion(endNanos)
-                        .filter(streak -> streak.firstNanos < beforeNanos
-                                && (willHeal || period.mayOweProgressTo(streak.lastClient)))
-                        .isPresent();
+        boolean hasOpenKeys = keys.open()
+                .anyMatch(streak ->
+                        streak.firstNanos < beforeNanos && (willHeal || period.mayOweProgressTo(streak.lastClient)));
         return rejectedKinds.isRejecting()
                 || hasOpenKeys
                 || (!endsExcused

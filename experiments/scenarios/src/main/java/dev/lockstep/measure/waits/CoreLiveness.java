@@ -14,7 +14,9 @@ import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,8 @@ public final class CoreLiveness implements Invariant {
     private final ClientWaits waits;
     private final Backlog backlog;
     private final Excuses excuses;
+    private final Map<OperationKind, KeyStreaks> keys = new EnumMap<>(OperationKind.class);
+    private KeyStreaks.@Nullable Streak starvedKeys;
     private final long[] positions;
 
     /** For each replica, the time since which it has lagged without advancing. */
@@ -120,11 +124,35 @@ public final class CoreLiveness implements Invariant {
             return;
         }
         AwaitedOperation operation = waits.operationOf(timeNanos, event);
+        if (operation != null && operation.isAwaited()) {
+            followKey(timeNanos, operation, event instanceof ClientEvent.Succeeded);
+        }
         waits.follow(timeNanos, node, event, operation);
         if (operation != null && event instanceof ClientEvent.Succeeded) {
             backlog.succeeded(operation.startNanos, timeNanos);
             succeeded += timeNanos >= owedNanos ? 1 : 0;
         }
+    }
+
+    private void followKey(long timeNanos, AwaitedOperation completed, boolean isSuccess) {
+        OperationKind kind = completed.kind();
+        if (kind == null) {
+            return;
+        }
+        KeyStreaks streaks = keys.computeIfAbsent(kind, KeyStreaks::new);
+        if (isSuccess) {
+            streaks.served(completed);
+        } else if (core.clients().get(completed.client)) {
+            for (KeyStreaks.Streak streak : streaks.unserved(timeNanos, completed, true)) {
+                starvedKeys = streak.isSignificant() && streak.nanos() > limitNanos ? streak : starvedKeys;
+            }
+        }
+    }
+
+    private void forgetFailures() {
+        waits.ofClients.forEach(Wait::excuse);
+        keys.clear();
+        starvedKeys = null;
     }
 
     @Override
@@ -174,7 +202,12 @@ public final class CoreLiveness implements Invariant {
                 return "the run ended before an operation of client " + client + " succeeded or reached its deadline";
             }
         }
-        return succeeded == 0 ? "no operation was invoked" : null;
+        return keys.values().stream()
+                .flatMap(streaks -> streaks.suspicious(Wait.MIN_FAILURES, 0))
+                .filter(streak -> streak.nanos() > limitNanos / 2)
+                .map(KeyStreaks.Streak::describe)
+                .findFirst()
+                .orElse(succeeded == 0 ? "no operation was invoked" : null);
     }
 
     /** Checks the state just before an event, which is unchanged since the previous event. */
@@ -192,7 +225,7 @@ public final class CoreLiveness implements Invariant {
             owedNanos = nowNanos;
         }
         if (isFirst || owedNanos == nowNanos) {
-            waits.ofClients.forEach(Wait::excuse);
+            forgetFailures();
             waits.rewind();
             Arrays.fill(stuckNanos, NEVER);
         }
@@ -218,7 +251,7 @@ public final class CoreLiveness implements Invariant {
                 Overdue.Facts.of(core.others(), missed.hasFailed),
                 () -> violation));
         excusedNanos = nowNanos;
-        waits.ofClients.forEach(Wait::excuse);
+        forgetFailures();
     }
 
     private void followPositions(long nowNanos) {
@@ -275,7 +308,9 @@ public final class CoreLiveness implements Invariant {
                 return new Missed(wait.firstFailureNanos, true, violation);
             }
         }
-        return laggingReplica(nowNanos, allowedNanos);
+        return starvedKeys == null
+                ? laggingReplica(nowNanos, allowedNanos)
+                : new Missed(starvedKeys.firstNanos, true, starvedKeys.violation(NAME, ""));
     }
 
     private @Nullable Missed laggingReplica(long nowNanos, long allowedNanos) {

@@ -27,7 +27,7 @@ public enum Excuse {
             STARVATION),
     RECOVERY(
             "A fault has begun or ended, or an administrative action was requested",
-            "The group, until its links have settled, and then as long again as faults had kept clients waiting. If it serves no client, the limit is at least the protocol's `livenessBound`",
+            "The group, until its links have settled, and then as long again as faults had kept clients waiting. Until it serves other clients, or has served this one after a whole limit, the limit is at least the protocol's `livenessBound`",
             STARVATION),
     BEYOND_FAULT_MODEL(
             "A replica has lost synced data, or a client is Byzantine",

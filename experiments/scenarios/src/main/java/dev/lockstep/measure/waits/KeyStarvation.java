@@ -1,6 +1,5 @@
 package dev.lockstep.measure.waits;
 
-import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.measure.waits.KeyStreaks.Streak;
@@ -11,7 +10,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The rule {@code key-starved}, for one group. Only operations that are owed progress can fail it, but any can leave it undecided. */
@@ -43,32 +41,21 @@ final class KeyStarvation {
         }
         boolean isRejection = hasFailed
                 && timeNanos - operation.startNanos <= limits.promptFailure().toNanos();
-        boolean isOwed = operation.startNanos >= period.owedNanos() && period.owesProgressTo(operation.client);
-        boolean isUnexplained = isOwed && !period.hasFaults();
-        ofRun.computeIfAbsent(kind, KeyStreaks::new).unserved(timeNanos, operation, isRejection, isUnexplained);
-        if (isOwed) {
+        ofRun.computeIfAbsent(kind, KeyStreaks::new).unserved(timeNanos, operation, isRejection);
+        if (operation.startNanos >= period.owedNanos() && period.owesProgressTo(operation.client)) {
             owed.computeIfAbsent(kind, KeyStreaks::new)
-                    .unserved(timeNanos, operation, isRejection, isUnexplained)
+                    .unserved(timeNanos, operation, isRejection)
                     .forEach(this::addIfOverdue);
         }
     }
 
     private void addIfOverdue(Streak streak) {
-        long nanos = streak.lastNanos - streak.firstNanos;
-        if (streak.count < Wait.MIN_FAILURES_OF_KIND
-                || streak.chance >= Wait.NEGLIGIBLE
-                || nanos <= period.limit(true).toNanos()) {
+        if (!streak.isSignificant() || streak.nanos() <= period.limit(true).toNanos()) {
             return;
         }
         String conditions =
                 ", although " + period.describe() + "; the limit is " + DurationText.format(period.limit(true));
-        Supplier<InvariantViolation> violation =
-                () -> new InvariantViolation(Watchdog.NAME, streak.describe() + conditions)
-                        .rule("key-starved")
-                        .nodes(streak.lastClient)
-                        .key(streak.lastKey)
-                        .occurredAt(streak.lastNanos);
-        long gapNanos = nanos / streak.count;
+        long gapNanos = streak.nanos() / streak.count;
         long limitNanos = Math.max(period.limit(true).toNanos(), Wait.MIN_FAILURES_OF_KIND * gapNanos);
         Overdue.Facts facts =
                 new Overdue.Facts(-1, period.faultyReplicas(), limits.activity(gapNanos), true, true, streak.isPrompt);
@@ -81,7 +68,7 @@ final class KeyStarvation {
                         streak.firstNanos,
                         streak.lastNanos,
                         facts,
-                        violation));
+                        () -> streak.violation(Watchdog.NAME, conditions)));
     }
 
     void endPeriod() {
@@ -94,11 +81,19 @@ final class KeyStarvation {
 
     /** Returns the oldest streak that has not ended and may be a starvation. */
     Optional<Streak> suspicion(long endNanos) {
-        return Stream.concat(ofRun.values().stream(), owed.values().stream())
-                .flatMap(streaks ->
-                        Stream.concat(streaks.unlikely(), streaks.unexamined(1 - limits.deliveryProbability())))
-                .filter(streak -> streak.lastNanos - streak.firstNanos
+        return suspicious(Wait.MIN_FAILURES)
+                .filter(streak -> streak.nanos()
                         > Math.min(endNanos / 2, limits.suspicious().toNanos()))
                 .min(Comparator.comparingLong(streak -> streak.firstNanos));
+    }
+
+    /** Returns the streaks that a longer run could turn into a starvation, however short they are. */
+    Stream<Streak> open() {
+        return overdue.isEmpty() ? suspicious(2) : Stream.empty();
+    }
+
+    private Stream<Streak> suspicious(int minCount) {
+        return Stream.concat(ofRun.values().stream(), owed.values().stream())
+                .flatMap(streaks -> streaks.suspicious(minCount, 1 - limits.deliveryProbability()));
     }
 }

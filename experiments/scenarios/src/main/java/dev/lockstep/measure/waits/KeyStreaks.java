@@ -1,5 +1,6 @@
 package dev.lockstep.measure.waits;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.OperationKind;
@@ -27,8 +28,11 @@ final class KeyStreaks {
     /** The operations on any key that was unserved before. With many keys, no single one is used often enough. */
     private Streak repeats = new Streak();
 
-    /** The unserved operations that no fault explains, since such a key last recovered. With even more keys, none is used twice. */
+    /** All unserved operations since such a key last recovered. With even more keys, none is used twice. */
     private Streak unrecovered = new Streak();
+
+    /** The total count of the streaks that preceded {@link #unrecovered}. */
+    private long earlierCount;
 
     private long served;
     private long unserved;
@@ -43,13 +47,13 @@ final class KeyStreaks {
         long firstNanos;
         long lastNanos;
         int lastClient;
-        String lastKey = "";
+        private String lastKey = "";
 
         /** Whether all were error responses rather than timeouts. */
         boolean isPrompt = true;
 
         /** The probability of this count at the failure rate of all keys. */
-        double chance = 1;
+        private double chance = 1;
 
         private boolean hasSeveralKeys;
         private int operations;
@@ -77,6 +81,23 @@ final class KeyStreaks {
             }
         }
 
+        /** Returns whether the streak is a starvation once it has lasted beyond the limit. */
+        boolean isSignificant() {
+            return count >= Wait.MIN_FAILURES_OF_KIND && chance < Wait.NEGLIGIBLE;
+        }
+
+        long nanos() {
+            return lastNanos - firstNanos;
+        }
+
+        InvariantViolation violation(String check, String conditions) {
+            return new InvariantViolation(check, describe() + conditions)
+                    .rule("key-starved")
+                    .nodes(lastClient)
+                    .key(lastKey)
+                    .occurredAt(lastNanos);
+        }
+
         String describe() {
             if (equals(unrecovered)) {
                 return operations + " operations of the kind " + Wait.nameOf(kind)
@@ -94,19 +115,18 @@ final class KeyStreaks {
     void served(AwaitedOperation operation) {
         served++;
         if (!byKey.isEmpty() && byKey.remove(keyOf(operation)) != null) {
+            earlierCount += unrecovered.count;
             repeats = new Streak();
             unrecovered = new Streak();
         }
     }
 
     /** Adds an unserved operation, and returns the streaks of earlier ones on its key that it extends. */
-    List<Streak> unserved(long timeNanos, AwaitedOperation operation, boolean isRejection, boolean isUnexplained) {
+    List<Streak> unserved(long timeNanos, AwaitedOperation operation, boolean isRejection) {
         unserved++;
         String key = keyOf(operation);
         Streak ofKey = byKey.size() < MAX_KEYS ? byKey.computeIfAbsent(key, first -> new Streak()) : byKey.get(key);
-        if (isUnexplained) {
-            unrecovered.add(timeNanos, operation.client, key, isRejection);
-        }
+        unrecovered.add(timeNanos, operation.client, key, isRejection);
         if (ofKey == null) {
             return List.of();
         } else if (ofKey.count > 0) {
@@ -116,19 +136,20 @@ final class KeyStreaks {
         return ofKey.operations > 1 ? List.of(ofKey, repeats) : List.of();
     }
 
-    /** Returns the current streaks that chance hardly explains. */
-    Stream<Streak> unlikely() {
-        return Stream.concat(byKey.values().stream(), Stream.of(repeats)).filter(streak -> streak.chance < UNLIKELY);
-    }
-
-    /** Returns the operations whose keys have not been seen to recover, if they still occur, and far more often than losses do. */
-    Stream<Streak> unexamined(double lossProbability) {
-        return Stream.of(unrecovered)
-                .filter(streak -> streak.isPrompt
-                        || streak.operations
-                                > FAR_MORE * lossProbability * (double) (streak.servedAtLast - streak.servedAtFirst))
-                .filter(streak -> streak.count >= Wait.MIN_FAILURES
-                        && served - streak.servedAtLast < streak.servedAtLast - streak.servedAtFirst);
+    /**
+     * Returns the current streaks that chance hardly explains, or whose keys have not been seen to recover.
+     *
+     * @param minCount the shortest streak of the second kind
+     */
+    Stream<Streak> suspicious(int minCount, double lossProbability) {
+        double successes = (double) (unrecovered.servedAtLast - unrecovered.servedAtFirst);
+        boolean isOngoing =
+                (double) (served - unrecovered.servedAtLast) < FAR_MORE * successes / (unrecovered.count - 1);
+        boolean exceedsLosses = unrecovered.isPrompt || unrecovered.operations > FAR_MORE * lossProbability * successes;
+        boolean isUnexamined = unrecovered.count >= Math.max(minCount, earlierCount) && isOngoing && exceedsLosses;
+        return Stream.concat(
+                Stream.concat(byKey.values().stream(), Stream.of(repeats)).filter(streak -> streak.chance < UNLIKELY),
+                isUnexamined ? Stream.of(unrecovered) : Stream.empty());
     }
 
     private static String keyOf(AwaitedOperation operation) {

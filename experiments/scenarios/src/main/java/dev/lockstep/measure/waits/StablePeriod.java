@@ -164,11 +164,10 @@ final class StablePeriod {
     }
 
     /**
-     * Returns how long a client may go unserved in this period. A group that serves other clients has already
-     * recovered, unless a Byzantine replica is serving selectively.
+     * Returns how long a client may go unserved in this period. A Byzantine replica may serve selectively, or stop at any time.
      */
-    Duration limit(boolean areOthersServed) {
-        boolean mayBeRecovering = hasChanged && (!areOthersServed || (core != null && core.byzantine() > 0));
+    Duration limit(boolean hasRecovered) {
+        boolean mayBeRecovering = hasChanged && (!hasRecovered || (core != null && core.byzantine() > 0));
         return mayBeRecovering && has(Excuse.RECOVERY)
                 ? Comparators.max(limits.limit(), limits.recoveryBound(Duration.ofNanos(beganNanos)))
                 : limits.limit();

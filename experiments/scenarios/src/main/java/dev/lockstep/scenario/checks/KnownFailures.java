@@ -19,6 +19,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.checks.KnownCrashes.Outage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -127,9 +129,12 @@ final class KnownFailures {
         switchOff(check, outage.failure());
     }
 
-    /** The minimum does not depend on the order in which the threads of groups arrive. */
+    /** The longest reason names what an outage may hide. The choice does not depend on the order in which the threads of groups arrive. */
     private synchronized void leaveUndecided(String check, String reason) {
-        reasons.merge(check, KnownFailure.PREFIX + reason, Comparators::min);
+        reasons.merge(
+                check,
+                KnownFailure.PREFIX + reason,
+                BinaryOperator.maxBy(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
     }
 
     private synchronized void switchOff(String check, String failure) {
