@@ -278,6 +278,9 @@ public final class Watchdog implements Invariant {
 
     /** Without a quorum, cuts between replicas do not matter, and following them takes quadratic memory. */
     private boolean mayMatter(Fault fault) {
+        if (FaultType.of(fault) == FaultType.DEGRADE) {
+            return excuses.coversLossyLinks();
+        }
         return quorum.size() > 1
                 || quorum.rule() != null
                 || FaultType.of(fault).category() != FaultType.Category.CUTS

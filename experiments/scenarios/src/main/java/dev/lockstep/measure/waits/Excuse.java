@@ -18,7 +18,7 @@ import java.util.Arrays;
  */
 public enum Excuse {
     NO_QUORUM(
-            "No client can reach a quorum of the current voters. Links that a fault throttles, or on which it loses half of the messages, do not count",
+            "No client can reach a quorum of the current voters. Links that a fault throttles do not count. Nor do those on which it loses half of the messages, unless the scenario sets `checks.watchdog`",
             "The group, until one can",
             STALL),
     FAULT(

@@ -15,6 +15,11 @@ public interface Excuses {
         return excuse.appliesTo(limit);
     }
 
+    /** Returns whether links with heavy loss count as cut. They do not for a timeout that the user has chosen. */
+    default boolean coversLossyLinks() {
+        return false;
+    }
+
     /** Collects evidence. Call this for each event. */
     default void follow(long timeNanos, ProtocolEvent event) {}
 

@@ -303,6 +303,11 @@ public final class RunExcuses implements Observer {
         }
 
         @Override
+        public boolean coversLossyLinks() {
+            return !run.scenario().checks().hasSetWatchdog();
+        }
+
+        @Override
         public boolean readsSimulation(TimeLimit limit) {
             return sharesMachines() || Excuse.SLOW_HOP.appliesTo(limit);
         }
