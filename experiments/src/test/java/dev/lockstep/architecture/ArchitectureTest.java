@@ -65,7 +65,7 @@ class ArchitectureTest {
 
     @Test
     void theSubpackagesOfScenarioDependOnEachOtherOneWay() {
-        ours.layers("scenario", List.of("faults", "syntax", "checks", "results", "engine"))
+        ours.layers("scenario", List.of("faults", "syntax", "liveness", "checks", "results", "engine"))
                 .check(OUR_CLASSES);
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.ViolationFacts;
@@ -118,6 +119,11 @@ final class KnownCrashes implements Invariant, PartitionedObserver {
     @Override
     public String name() {
         return FailedCode.NODE;
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.nothing("it only follows restarts");
     }
 
     @Override

@@ -4,6 +4,8 @@
  * <p>{@link RunExcuses} has the evidence for each row of {@link dev.lockstep.measure.waits.Excuse}, and {@link ResourceLoad} is its
  * only reader of queues. {@link HealingTimes} computes when faults stop having an effect, and {@link Environment} estimates the speed of
  * network, CPUs and disks.
+ *
+ * <p>Its types are internal.
  */
 @Internal
 @NullMarked
