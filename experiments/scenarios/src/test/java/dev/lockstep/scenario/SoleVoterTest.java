@@ -39,4 +39,19 @@ class SoleVoterTest {
                 .isEmpty();
         assertThat(leadersOfTermEight).containsExactly(0, 1);
     }
+
+    @Test
+    void aSerialLoopMayLoseATermInWhichItHasOnlyAcceptedRequests() {
+        Verdicts.assertPassed(Runner.run(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 1
+                clients: 2
+                options: {persistence: SERIAL, retryTimeout: 200ms}
+                workload: {openLoop: {rate: 20}}
+                faults:
+                  - slow: {node: 0, at: 500ms, lasts: 4s, diskFactor: 20000}
+                  - crash: {node: 0, at: 3s, restartAfter: 10ms, disk: LOSE_UNSYNCED}
+                duration: 15s
+                """), 1));
+    }
 }

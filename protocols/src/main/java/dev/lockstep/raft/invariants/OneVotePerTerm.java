@@ -20,7 +20,10 @@ final class OneVotePerTerm extends RaftInvariant {
 
     private final long[] castNanos;
 
-    OneVotePerTerm(Cluster cluster) {
+    /** Whether a sole voter accepts requests while it syncs its new term, so that an append does not show the end of that sync. */
+    private final boolean appendsDuringSync;
+
+    OneVotePerTerm(Cluster cluster, boolean appendsDuringSync) {
         super(
                 "one-vote-per-term",
                 cluster,
@@ -31,6 +34,7 @@ final class OneVotePerTerm extends RaftInvariant {
                 RaftEvent.CommitAdvanced.class,
                 RaftEvent.LogStored.class,
                 RaftEvent.Recovered.class);
+        this.appendsDuringSync = appendsDuringSync;
         durable = new Vote[cluster.replicas()];
         cast = new Vote[cluster.replicas()];
         castNanos = new long[cluster.replicas()];
@@ -52,6 +56,9 @@ final class OneVotePerTerm extends RaftInvariant {
             cast[node] = found;
             // After a process crash the vote may exist only in the page cache. It counts once the server has synced it.
             castNanos[node] = nowNanos();
+            return;
+        }
+        if (appendsDuringSync && event instanceof RaftEvent.EntriesAppended) {
             return;
         }
         if (cast[node].term >= durable[node].term && nowNanos() > castNanos[node]) {

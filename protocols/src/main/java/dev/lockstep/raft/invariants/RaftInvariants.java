@@ -11,6 +11,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.Configuration;
+import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReadMode;
@@ -66,13 +67,14 @@ public final class RaftInvariants implements Invariant {
         Configuration initial = options.membership().initial(cluster);
         ReplicaLogs logs = new ReplicaLogs(cluster.replicas(), initial);
         ExecutedOperations operations = new ExecutedOperations();
+        boolean isSerial = options.persistence() == Persistence.SERIAL;
         List<RaftInvariant> invariants = new ArrayList<>(List.of(
                 new ElectionSafety(cluster),
                 new PreVoteQuorum(cluster, logs),
                 new ElectionQuorum(cluster, logs),
                 new LeaderHasVote(cluster, logs),
-                new OneVotePerTerm(cluster),
-                new TermMonotonic(cluster),
+                new OneVotePerTerm(cluster, isSerial),
+                new TermMonotonic(cluster, isSerial),
                 new LeaderAppendOnly(cluster),
                 new TransferStopsRequests(cluster),
                 new StoredStays(cluster),

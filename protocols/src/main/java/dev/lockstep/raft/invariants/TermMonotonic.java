@@ -13,7 +13,10 @@ final class TermMonotonic extends RaftInvariant {
     private final long[] enteredNanos;
     private final long[] durableTerms;
 
-    TermMonotonic(Cluster cluster) {
+    /** Whether a sole voter accepts requests while it syncs its new term, so that an append does not show the end of that sync. */
+    private final boolean appendsDuringSync;
+
+    TermMonotonic(Cluster cluster, boolean appendsDuringSync) {
         super(
                 "term-monotonic",
                 cluster,
@@ -24,6 +27,7 @@ final class TermMonotonic extends RaftInvariant {
                 RaftEvent.CommitAdvanced.class,
                 RaftEvent.LogStored.class,
                 RaftEvent.Recovered.class);
+        this.appendsDuringSync = appendsDuringSync;
         terms = new long[cluster.replicas()];
         enteredNanos = new long[cluster.replicas()];
         durableTerms = new long[cluster.replicas()];
@@ -42,6 +46,9 @@ final class TermMonotonic extends RaftInvariant {
             terms[node] = recovered.term();
             // After a process crash the term may exist only in the page cache. It counts once the server has synced it.
             enteredNanos[node] = nowNanos();
+            return;
+        }
+        if (appendsDuringSync && event instanceof RaftEvent.EntriesAppended) {
             return;
         }
         if (nowNanos() > enteredNanos[node]) {
