@@ -31,6 +31,7 @@ import dev.lockstep.scenario.syntax.JsonTrees;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -368,10 +369,10 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : null;
     }
 
-    /** Returns whether clients are known to abandon an operation in less than this time. */
-    public boolean givesUpWithin(Duration time) {
+    /** Returns the time after which clients are known to abandon an operation. */
+    public Optional<Duration> giveUpAfter() {
         Duration limit = ungrouped() instanceof SingleRequestBound bound ? bound.giveUpAfter(options) : Duration.ZERO;
-        return !limit.isZero() && limit.compareTo(time) < 0;
+        return limit.isZero() ? Optional.empty() : Optional.of(limit);
     }
 
     /** Returns the permanent faults that the protocol tolerates outside a healthy quorum, in a fixed order. */

@@ -53,6 +53,8 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
                 "options.raft.giveUpAfter=100ms; faults=[crash: {node: [0, 1, 2], at: 3s, lasts: 1s}]";
             case ADMINISTRATION -> DISRUPTIVE + TRANSFER + "0}]";
             case LOAD_SHEDDING -> BURST + "options.raft.requests.maxUncommitted=8; disk.fsync=5ms";
+            case BARE_QUORUM ->
+                "network={ordering: DATAGRAM, loss: 0.01}; faults=[crash: {node: 2, at: 2s, lasts: 7s}]";
             case BANDWIDTH_LIMIT -> "faults=[degrade: {from: [0], at: 2s, lasts: 3s, bandwidth: 1kbps}]";
             case THROTTLED_TRANSFER -> THROTTLE + "100000}; faults=[crash: {node: 2, at: 1s, lasts: 6s}]";
             case SHARED_MACHINE -> BURST + "costs.receiveMessage=1ms; machines={count: 3, cores: 1}";
@@ -75,6 +77,7 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
                 "options.raft.giveUpAfter=100ms; faults=[crash: {node: [3, 4, 5], at: 3s, lasts: 1s}]";
             case IMPATIENT_CLIENTS -> "options.raft.giveUpAfter=1s; " + TRANSFER + "1}]";
             case ADMINISTRATION -> DISRUPTIVE + TRANSFER + "1}]";
+            case BARE_QUORUM -> "network={ordering: DATAGRAM, loss: 0.01}; faults=[crash: {node: 5, at: 2s}]";
             case BANDWIDTH_LIMIT -> "faults=[degrade: {from: [3, 4, 5], at: 2s, bandwidth: 1kbps}]";
             case THROTTLED_TRANSFER -> THROTTLE + "100}; faults=[crash: {node: 5, at: 1s, lasts: 6s}]";
             case SLOW_HOP, OVERLOAD -> "overrides=[{nodes: [3, 4, 5], costs: {receiveMessage: 100ms}}]";

@@ -60,6 +60,10 @@ class NeededExcusesTest {
             case LOAD_SHEDDING -> """
                     options.requests.maxUncommitted=1; clients=40; workload.openLoop.rate=300; disk.fsync=50ms
                     checks.watchdog=10s; duration=50s""";
+            // each failed view change doubles the timeout
+            case BARE_QUORUM -> """
+                    protocol=pbft; nodes=4; clients=12; network={ordering: DATAGRAM, loss: 0.05}; duration=115s
+                    workload={closedLoop: {outstanding: 8, thinkTime: 500ms}}; faults=[crash: {node: 0, at: 10s}]""";
             case BANDWIDTH_LIMIT -> "checks.watchdog=5s; faults=[degrade: {from: [3], at: 3s, bandwidth: 100bps}]";
             case THROTTLED_TRANSFER -> """
                     options.initialState={term: 1, leader: 0}; duration=130s
@@ -84,6 +88,7 @@ class NeededExcusesTest {
             case IMPATIENT_CLIENTS -> "giveUpAfter is shorter";
             case ADMINISTRATION -> "after an administrative action";
             case LOAD_SHEDDING -> "shed load";
+            case BARE_QUORUM -> "no spare replica";
             case BANDWIDTH_LIMIT -> "a bandwidth limit was busy";
             case THROTTLED_TRANSFER -> "a throttle was delaying";
             case REAL_THREADS -> "on real threads";
@@ -116,6 +121,14 @@ class NeededExcusesTest {
             })
     void anOutageMayOutlastTheWatchdog(String changes) {
         Verdicts.assertPassed(Runner.run(scenario(changes), 1));
+    }
+
+    @Test
+    void aClientThatGivesUpEarlyUnderOverloadIsNotRejected() {
+        String overload =
+                "nodes=4; clients=12; options.giveUpAfter=300ms; costs.apply=20ms; workload.openLoop.rate=150";
+
+        assertThat(Runner.run(scenario(overload), 1).status()).isEqualTo(CheckStatus.UNDECIDED);
     }
 
     private static Scenario scenario(String changes) {

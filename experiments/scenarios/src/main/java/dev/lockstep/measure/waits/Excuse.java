@@ -54,7 +54,8 @@ public enum Excuse {
     // From here on, an excuse leaves the check undecided. The cheapest to evaluate come first.
     IMPATIENT_CLIENTS(
             "`giveUpAfter` is below ten hops. For `recovery` also: clients give up under load shedding, small or throttled snapshot chunks or digest replies, or after an administrative action",
-            "Operations that fail, but none that stays pending",
+            "Operations that fail, but none that stays pending. Of starvation, only what overload could cover",
+            STARVATION,
             DERIVED_RECOVERY,
             OPTIONAL_LIVENESS),
     ADMINISTRATION(
@@ -67,6 +68,9 @@ public enum Excuse {
             "Raft sheds load with `requests.maxUncommitted`",
             "A client, until one limit after the last success of a competing operation",
             STARVATION),
+    BARE_QUORUM(
+            "Faults leave no spare replica, and the network loses 1 % of the messages or more without retransmitting them",
+            "What overload could cover, until a replica is back", STALL, STARVATION),
     BANDWIDTH_LIMIT(
             "A bandwidth fault delays messages", "The group, until a whole limit passes without such a delay", STALL),
     THROTTLED_TRANSFER(

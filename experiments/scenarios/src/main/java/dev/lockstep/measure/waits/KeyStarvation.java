@@ -57,8 +57,8 @@ final class KeyStarvation {
                 ", although " + period.describe() + "; the limit is " + DurationText.format(period.limit(true));
         long gapNanos = streak.nanos() / streak.count;
         long limitNanos = Math.max(period.limit(true).toNanos(), Wait.MIN_FAILURES_OF_KIND * gapNanos);
-        Overdue.Facts facts =
-                new Overdue.Facts(-1, period.faultyReplicas(), limits.activity(gapNanos), true, true, streak.isPrompt);
+        Overdue.Facts facts = new Overdue.Facts(
+                -1, period.faultyReplicas(), limits.activity(gapNanos), streak.isPrompt, true, streak.isPrompt);
         overdue.put(
                 streak,
                 new Overdue(

@@ -167,7 +167,7 @@ final class ProgressCheck implements ProgressLimits {
 
     @Override
     public Duration promptFailure() {
-        return timeouts.get().round.minus(timeouts.get().environment.hop()).dividedBy(2);
+        return timeouts.get().promptFailure;
     }
 
     /** The usual limit applies if the user has chosen it or stopped the run, or if the run will be long enough to reach it. */
@@ -258,10 +258,15 @@ final class ProgressCheck implements ProgressLimits {
         final Duration round;
 
         final Duration limit;
+        final Duration promptFailure;
 
         Timeouts(Scenario scenario, Duration watchdog) {
             environment = new Environment(scenario);
-            round = longestTimeout(scenario, watchdog).plus(environment.hop());
+            Duration timeout = longestTimeout(scenario, watchdog);
+            round = timeout.plus(environment.hop());
+            promptFailure = Comparators.min(
+                            timeout, scenario.deployment().giveUpAfter().orElse(timeout))
+                    .dividedBy(2);
             double seconds = ROUNDS_TO_STARVE * round.toNanos() / 1e9 / deliveryProbability(scenario);
             Duration rounds = Duration.ofSeconds((long) Math.ceil(Math.min(seconds, UNLIMITED.toSeconds())));
             Duration derived = Comparators.max(MIN_LIMIT, rounds.plus(environment.lossRecovery()));

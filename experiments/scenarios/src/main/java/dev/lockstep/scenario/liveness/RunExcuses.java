@@ -41,6 +41,7 @@ public final class RunExcuses implements Observer {
     /** Larger clusters are sampled less often than once per hop, which keeps the cost independent of their size. */
     private static final int REPLICAS_PER_HOP = 16;
 
+    private static final double MIN_HARMFUL_LOSS = 0.01;
     private static final long THROTTLE_RESOLUTION_NANOS = 100_000_000;
 
     private final InspectedRun run;
@@ -64,7 +65,10 @@ public final class RunExcuses implements Observer {
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
         this.givesUpEarly = Suppliers.memoize(() -> run.scenario()
                 .deployment()
-                .givesUpWithin(new Environment(run.scenario()).hop().multipliedBy(HOPS_PER_OPERATION)));
+                .giveUpAfter()
+                .filter(limit ->
+                        limit.dividedBy(HOPS_PER_OPERATION).compareTo(new Environment(run.scenario()).hop()) < 0)
+                .isPresent());
     }
 
     /** Sets what the protocol's bounds assume. The run must then deliver its events to this observer. */
@@ -148,7 +152,8 @@ public final class RunExcuses implements Observer {
                 // these stop the clock of a rule, so that no wait under them becomes overdue
                 case FAULT, RECOVERY, BEYOND_FAULT_MODEL, BAD_LUCK, UNSUPPORTED_KIND, BACKLOG, EARLY_FAILURE -> null;
                 case NO_QUORUM -> when(limitsLeaveNoQuorum(wait), "bandwidth limits left no quorum");
-                case IMPATIENT_CLIENTS -> wait.facts().hasFailed() ? whyClientsGiveUp(wait) : null;
+                case IMPATIENT_CLIENTS ->
+                    wait.facts().hasFailed() && !wait.facts().rulesOutOverload() ? whyClientsGiveUp(wait) : null;
                 case ADMINISTRATION ->
                     when(
                             !deployment.survivesAdministration() && followsAnAction(wait),
@@ -158,6 +163,8 @@ public final class RunExcuses implements Observer {
                             deployment.backlogOrder() == Backlog.Order.ANY
                                     && wait.facts().hasCompetitors(),
                             "replicas shed load while they served others");
+                case BARE_QUORUM ->
+                    when(needsEveryMessage(wait), "the quorum has no spare replica, and the network loses messages");
                 case BANDWIDTH_LIMIT -> when(!limitedNodes(wait).isEmpty(), "a bandwidth limit was busy");
                 case THROTTLED_TRANSFER -> when(wasThrottled(wait), "a throttle was delaying a state transfer");
                 case REAL_THREADS ->
@@ -185,6 +192,15 @@ public final class RunExcuses implements Observer {
                     || run.plan().administration().stream()
                             .anyMatch(action ->
                                     action.group() == group && action.at().toNanos() <= wait.untilNanos());
+        }
+
+        private boolean needsEveryMessage(Overdue wait) {
+            int faulty = wait.facts().faulty().cardinality();
+            return faulty > 0
+                    && groups.one().replicas() - faulty <= deployment.quorum()
+                    && !wait.facts().rulesOutOverload()
+                    && Environment.loss(run.scenario().network()) >= MIN_HARMFUL_LOSS
+                    && new Environment(run.scenario()).synchronousHop().isEmpty();
         }
 
         private BitSet limitedNodes(Overdue wait) {
