@@ -122,6 +122,10 @@ class NoFalseAlarmTest {
 
         assertThat(afterTheBacklog.failed()).as(afterTheBacklog.text()).isFalse();
         assertThat(Commands.run(server).text())
+                .containsPattern("final-reads +passed")
+                .doesNotContain("violation of");
+        // failed reads do not prolong the final phase of this revision
+        assertThat(Commands.run(server.with("runtimeRevision=5")).text())
                 .contains("UNDECIDED", "but the disk of", "increase options.finalReads")
                 .doesNotContain("violation of");
     }

@@ -73,6 +73,21 @@ class UndecidedChecksTest {
                 .contains("\nreproduced: undecided for key 7");
     }
 
+    @Tag("ci")
+    @Test
+    void anExplorationWithoutAnEnabledCheckSucceeds() {
+        Output output = execute(
+                "explore",
+                scenario,
+                "--set=checks={invariants: false, watchdog: null}",
+                "--seeds=1..1",
+                "--strategy=random",
+                "--cover=none",
+                "--out=" + folder);
+        assertThat(output.out).contains("nothing was checked");
+        assertThat(output.exitCode).isZero();
+    }
+
     @Test
     void theSettingAlsoFailsARunThatChecksNothing() {
         Output output = execute(

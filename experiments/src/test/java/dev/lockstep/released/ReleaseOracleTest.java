@@ -151,8 +151,7 @@ class ReleaseOracleTest {
             for (int runs = 2; runs <= 3; runs++) {
                 Outcome now = current.execute(command + runs);
                 // so few runs may leave a check undecided
-                assertThat(now.hasVerdict()
-                                || now.err().matches("(?s).*lockstep: (no run decided|nothing was checked).*"))
+                assertThat(now.hasVerdict() || now.err().matches("(?s).*lockstep: no run decided.*"))
                         .as(now.err())
                         .isTrue();
                 HuntFile file = HuntFile.read(

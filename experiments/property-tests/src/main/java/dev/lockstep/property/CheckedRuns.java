@@ -18,7 +18,7 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
 
     /** Throws an {@link AssertionError} if no check ever passed, or if one that is enabled never did. */
     void requireDecided() {
-        new RequiredChecks(scenario, summary).whyNoVerdict().ifPresent(problem -> {
+        new RequiredChecks(scenario, summary).whyNoPass().ifPresent(problem -> {
             throw failure(title() + problem, summary);
         });
     }

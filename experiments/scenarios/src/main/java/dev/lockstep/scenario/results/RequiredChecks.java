@@ -21,16 +21,19 @@ public record RequiredChecks(Scenario scenario, CheckSummary summary) {
     /** Stands for the checks of runs whose release stored no outcomes. They may have decided any check. */
     public static final String UNRECORDED = "earlier runs";
 
-    /** Returns why an exploration has no verdict: no check ever passed, or one that is enabled never did. */
+    /** Returns why an exploration has no verdict: a check that is enabled never passed. Nodes may also check themselves, by throwing. */
     public Optional<String> whyNoVerdict() {
-        if (summary.checks().stream().anyMatch(check -> check.name().equals(UNRECORDED))) {
-            return Optional.empty();
-        }
+        boolean isRecorded =
+                summary.checks().stream().noneMatch(check -> check.name().equals(UNRECORDED));
+        return isRecorded ? neverDecided(summary, this::isEnabled) : Optional.empty();
+    }
+
+    /** Like {@link #whyNoVerdict}, for a test, which also requires that some check has passed. */
+    public Optional<String> whyNoPass() {
         boolean hasChecked = summary.checks().stream()
                 .anyMatch(check -> check.runs().passed() > 0
                         || (isAboutKnownFailure(check) && check.runs().undecided() > 0));
-        return neverDecided(summary, this::isEnabled)
-                .or(() -> hasChecked ? Optional.empty() : Optional.of(CheckText.NOT_RUN));
+        return whyNoVerdict().or(() -> hasChecked ? Optional.empty() : Optional.of(CheckText.NOT_RUN));
     }
 
     /** Returns a clause with the required checks that passed in no run, if there are any. */
