@@ -43,7 +43,8 @@ public final class ExitCode {
         return ofFailure(checks.runs().failed(), thrown, session);
     }
 
-    private static int ofFailure(long failed, long thrown, CommandSession session) {
+    /** Returns the same for a number of failures, of which some are exceptions in checks. */
+    public static int ofFailure(long failed, long thrown, CommandSession session) {
         return thrown > 0 && thrown == failed ? noVerdict("a check threw an exception", session) : FAILED;
     }
 

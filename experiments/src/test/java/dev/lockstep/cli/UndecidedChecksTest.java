@@ -126,6 +126,16 @@ class UndecidedChecksTest {
                 execute("shrink", capsule, out + "/shrunk"),
                 execute("run", scenario, bug, "--trials=2", out + "/trials"),
                 execute("sweep", scenario, bug + ",NONE", "--seeds=1..2", out + "/sweep"),
+                execute("compare", "--stored", folder + "/sweep", folder + "/sweep"),
+                execute(
+                        "bench",
+                        "--growth",
+                        "--protocol=faulty",
+                        bug,
+                        "--condition=calm",
+                        "--links=datagram",
+                        "--set=nodes=3",
+                        "--set=duration=2s"),
                 execute(
                         "explore",
                         scenario,
@@ -138,6 +148,8 @@ class UndecidedChecksTest {
             assertThat(output.exitCode).isEqualTo(2);
         }
         assertThat(execute("sweep", scenario, bug + ",REPLICA", "--seeds=1..2", out + "/both").exitCode)
+                .isEqualTo(1);
+        assertThat(execute("compare", "--stored", folder + "/both", folder + "/both").exitCode)
                 .isEqualTo(1);
     }
 
@@ -247,7 +259,7 @@ class UndecidedChecksTest {
     }
 
     private Output execute(String... args) {
-        String[] words = List.of("replay", "compare", "explore", "merge", "shrink")
+        String[] words = List.of("replay", "compare", "explore", "merge", "shrink", "bench")
                         .contains(args[0])
                 ? args
                 : with(args, "--history", folder.resolve("history.duckdb").toString());

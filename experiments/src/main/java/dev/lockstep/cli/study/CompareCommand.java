@@ -26,6 +26,7 @@ import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.StoredNotes;
+import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
@@ -208,7 +209,13 @@ public final class CompareCommand extends Subcommand {
                 new NoteReport(StoredNotes.read(stored)));
         output.print(session);
         session.writeReport(output::page);
-        return comparison.held() ? ExitCode.HELD : ExitCode.FAILED;
+        List<StoredRun> failed = comparison.failedRuns();
+        return failed.isEmpty()
+                ? ExitCode.HELD
+                : ExitCode.ofFailure(
+                        failed.size(),
+                        failed.stream().filter(StoredRun::isErrorOfCheck).count(),
+                        session);
     }
 
     private void requireKnown(MetricRegistry metrics) {

@@ -92,7 +92,12 @@ final class GrowthOptions {
         }
         session.writeReport(report::page);
         if (report.hasFailed()) {
-            return ExitCode.FAILED;
+            return ExitCode.ofFailure(
+                    rows.stream()
+                            .mapToInt(row -> row.failures() + row.flags().size())
+                            .sum(),
+                    rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum(),
+                    session);
         }
         return rows.size() < planned.size() ? ExitCode.INTERRUPTED : ExitCode.HELD;
     }

@@ -41,7 +41,7 @@ public final class StoredComparison {
     private int same;
     private int failed;
     private int undecided;
-    private boolean held = true;
+    private final List<StoredRun> failedRuns = new ArrayList<>();
 
     /**
      * Reads two sweep directories and pairs their runs.
@@ -117,7 +117,13 @@ public final class StoredComparison {
     /** Returns whether no check failed in either sweep. */
     @Internal
     public boolean held() {
-        return held;
+        return failedRuns.isEmpty();
+    }
+
+    /** Returns the runs of both sweeps in which a check failed. */
+    @Internal
+    public List<StoredRun> failedRuns() {
+        return List.copyOf(failedRuns);
     }
 
     /** Returns notes on how the sweeps differ apart from their metrics, and on the runs that were excluded. */
@@ -164,10 +170,10 @@ public final class StoredComparison {
     }
 
     private void noteFailed(StoredSide side, Collection<StoredRun> runs) {
-        long failures = runs.stream().filter(run -> !run.held()).count();
-        if (failures > 0) {
-            held = false;
-            notes.add("A CHECK FAILED in " + failures + " of " + runs.size() + " runs of " + side.folder());
+        List<StoredRun> failures = runs.stream().filter(run -> !run.held()).toList();
+        if (!failures.isEmpty()) {
+            failedRuns.addAll(failures);
+            notes.add("A CHECK FAILED in " + failures.size() + " of " + runs.size() + " runs of " + side.folder());
         }
     }
 

@@ -70,7 +70,8 @@ public final class GrowthBenchmark {
         private final Map<Size, Usage> calm;
         private final Map<Size, Usage> runs = new EnumMap<>(Size.class);
         private final List<String> problems = new ArrayList<>();
-        private boolean hasFailed;
+        private int failures;
+        private int errorsOfChecks;
 
         Measurement(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
             this.condition = condition;
@@ -85,7 +86,8 @@ public final class GrowthBenchmark {
                         plan.scenario(condition, links, size, reference == null ? 0 : reference.utilization());
                 runs.merge(size, meter.apply(scenario, budget), Usage::best);
             } catch (CheckFailedException e) {
-                hasFailed = true;
+                failures++;
+                errorsOfChecks += e.isErrorOfCheck ? 1 : 0;
                 problems.add(size.label() + " failed a check: " + e.getMessage());
             } catch (RunFailedException e) {
                 // A run wraps exceptions from its listener.
@@ -93,7 +95,7 @@ public final class GrowthBenchmark {
             } catch (IllegalArgumentException e) {
                 problems.add(size.label() + " cannot run: " + e.getMessage());
             } catch (OutOfMemoryError e) {
-                hasFailed = true;
+                failures++;
                 problems.add(size.label() + " ran out of heap");
             }
         }
@@ -138,7 +140,16 @@ public final class GrowthBenchmark {
             }
             Scenario base = plan.base();
             return new GrowthRow(
-                    base.protocol(), condition, links, base.nodes(), base.duration(), runs, calmFull, all, hasFailed);
+                    base.protocol(),
+                    condition,
+                    links,
+                    base.nodes(),
+                    base.duration(),
+                    runs,
+                    calmFull,
+                    all,
+                    failures,
+                    errorsOfChecks);
         }
     }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param runs the runs that could be measured
  * @param calm the full run without faults, or null if this row is calm or that run could not be measured
  * @param problems the reasons why runs are missing, incomplete or undecided
- * @param hasFailed whether a check failed in one of the runs
+ * @param failures the number of runs that failed a check or ran out of heap
+ * @param errorsOfChecks how many of these ended because a check threw an exception
  */
 public record GrowthRow(
         String protocol,
@@ -30,7 +31,8 @@ public record GrowthRow(
         Map<Size, Usage> runs,
         @Nullable Usage calm,
         List<String> problems,
-        boolean hasFailed) {
+        int failures,
+        int errorsOfChecks) {
 
     /**
      * The limit on the growth of CPU time per unit of work. A scan of all nodes or of a backlog approaches a ratio of
@@ -93,7 +95,7 @@ public record GrowthRow(
     }
 
     public Grade grade() {
-        if (hasFailed) {
+        if (failures > 0) {
             return Grade.FAILED;
         } else if (!flags().isEmpty()) {
             return Grade.FLAGGED;

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.sweep.HeapSampler;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -20,8 +21,11 @@ final class UsageMeter implements ProgressListener {
     static final class CheckFailedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        CheckFailedException(String message) {
-            super(message);
+        final boolean isErrorOfCheck;
+
+        CheckFailedException(Violation violation) {
+            super(violation.text());
+            this.isErrorOfCheck = violation.isErrorOfCheck();
         }
     }
 
@@ -49,7 +53,7 @@ final class UsageMeter implements ProgressListener {
         RunResult result =
                 run.execute(ProgressListener.both(ProgressListener.cancellingWhen(Thread::interrupted), meter));
         if (!result.held()) {
-            throw new CheckFailedException(result.violations().get(0).text());
+            throw new CheckFailedException(result.violations().get(0));
         }
         long busiestNanos = IntStream.range(0, scenario.nodes())
                 .mapToLong(simulation::cpuNanos)

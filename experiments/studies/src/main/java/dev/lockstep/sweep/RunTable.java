@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.RuntimeJsonMappingException;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.google.common.base.Splitter;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,7 +96,8 @@ final class RunTable {
                 metrics,
                 names(row, RunsCsvRow.UNDECIDED),
                 names(row, RunsCsvRow.LOWER_BOUNDS),
-                intervalRisks(line, row));
+                intervalRisks(line, row),
+                text(row, "violation").equals(FailedCode.OBSERVER));
     }
 
     private static List<String> names(Map<String, String> row, String column) {

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param undecided the names of the undecided checks
  * @param lowerBounds the names of the metrics whose true value is higher
  * @param intervalRisks the column of that name, from which a comparison decides whether an interval is reliable
+ * @param isErrorOfCheck internal: whether the run failed because a check threw an exception
  */
 public record StoredRun(
         Map<String, String> parameters,
@@ -30,7 +31,8 @@ public record StoredRun(
         Map<String, Double> figures,
         List<String> undecided,
         List<String> lowerBounds,
-        String intervalRisks) {
+        String intervalRisks,
+        @Internal boolean isErrorOfCheck) {
 
     @Internal
     public StoredRun {
@@ -50,7 +52,18 @@ public record StoredRun(
             boolean held,
             Map<String, Double> figures,
             List<String> undecided) {
-        this(parameters, seed, lockstepVersion, scenarioHash, fingerprint, held, figures, undecided, List.of(), "");
+        this(
+                parameters,
+                seed,
+                lockstepVersion,
+                scenarioHash,
+                fingerprint,
+                held,
+                figures,
+                undecided,
+                List.of(),
+                "",
+                false);
     }
 
     /** Creates a run with no undecided checks. */
