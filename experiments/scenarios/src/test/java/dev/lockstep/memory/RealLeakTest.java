@@ -2,24 +2,32 @@ package dev.lockstep.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.memory.LeakyProtocol.Keeps;
 import dev.lockstep.node.Node;
 import dev.lockstep.realtime.HeapInspector.Heap;
 import dev.lockstep.realtime.HeapInspector.NodeProcess;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.LeakSuspects;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.HeapLeakCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,13 +107,41 @@ class RealLeakTest {
         }
     }
 
+    private static RealResult shortRun() {
+        Scenario scenario = LeakCheckTest.scenario(Keeps.CHAIN, "duration=200ms", "workload.openLoop.start=0s");
+        return new RealRun(scenario, 1, Machinery.inMemory(Threads.perReplica()), Duration.ZERO)
+                .execute(ProgressListener.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, 1, 4, ''",
+        "200, 1, 4, faults are active",
+        "100, 10, 4, does not keep up",
+        "100, 1, '{ramp: {from: 1, to: 4, over: 5m}}', not steady"
+    })
+    void aGrowingHeapLeaksUnlessItHasAnExcuse(double faultSeconds, long abandoned, String rate, String excuse) {
+        List<ResourceSample> samples = IntStream.range(2, 60)
+                .mapToObj(probe -> new ResourceSample(
+                        probe * PROBE_NANOS,
+                        Map.of(ResourceFigure.LIVE_HEAP, 10.0 * probe, ResourceFigure.RETAINED_HEAP, 0.0)))
+                .toList();
+        RealResult result = RecordCopy.with(shortRun(), "samples", samples);
+        result = RecordCopy.with(result, "faults", List.of(new FaultWindow("pause", 0, faultSeconds, null)));
+        result = RecordCopy.with(result, "operations", new OperationCounts(100, 100 - abandoned, 0, abandoned, 0));
+
+        HeapLeakCheck check = new HeapLeakCheck(
+                LeakCheckTest.scenario(Keeps.CHAIN, "workload.openLoop.rate=" + rate), result, LeakSuspects.of(result));
+
+        assertThat(check.leak().isPresent()).isEqualTo(excuse.isEmpty());
+        assertThat(check.undecided())
+                .hasSize(excuse.isEmpty() ? 0 : 1)
+                .allMatch(doubt -> doubt.reason().contains(excuse));
+    }
+
     @Test
     void aShortRunIsUndecided() {
-        Scenario scenario = LeakCheckTest.scenario(Keeps.CHAIN, "duration=200ms", "workload.openLoop.start=0s");
-        RealResult result = new RealRun(scenario, 1, Machinery.inMemory(Threads.perReplica()), Duration.ZERO)
-                .execute(ProgressListener.NONE);
-
-        CheckResult check = LeakCheckTest.leaks(result.checks());
+        CheckResult check = LeakCheckTest.leaks(shortRun().checks());
         assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
         assertThat(check.reason()).contains("at least 40s");
     }

@@ -73,6 +73,10 @@ class ApplicationChecksTest {
             1s 0 acquired lock=a; 2s 0 released lock=b; 3s 1 acquired lock=a | | FAILED | lock a has two
             1s 0 acquired holder=x; 2s 0 acquired holder=y | | FAILED | node 0 (y)
             1s 0 acquired; 2s 0 released; 3s 0 acquired | | UNDECIDED | no lock had a second holder
+            1s 0 acquired lock=a holder=x; 2s 0 released; 29900ms 1 acquired lock=a | | PASSED |
+            1s 0 acquired; 2s 0 released; 3s 1 acquired; 4s 1 released | {kill: {node: 0, at: 4100ms}}, {kill: {node: 1, at: 4100ms}} | PASSED |
+            1s 0 acquired; 3s 1 acquired; 4s 1 released; 29800ms 1 acquired; 29900ms 1 released | {kill: {node: 0, at: 2s}} | PASSED |
+            1s 0 acquired; 3s 0 released; 4s 1 acquired; 6s 1 released; 7s 0 acquired | {pause: {node: 2, at: 2s, lasts: 3s}} | PASSED |
             1s 0 aquired; 2s 1 aquired | | UNDECIDED | (the application emitted: aquired); did you mean aquired?
             """)
     void aLockHasOneHolder(String script, @Nullable String faults, CheckStatus status, @Nullable String reason) {
@@ -111,6 +115,12 @@ class ApplicationChecksTest {
             within: 15s | 3s 1 received id=a; 8s 1 received id=a; 9s 1 received id=a; 25s 1 received id=a | | FAILED | missing after 28s
             | 3s 1 received id=a; 25s 1 received id=a; 31s 1 received id=b | | PASSED |
             | 3s 1 received id=a; 325s 1 received id=a | | UNDECIDED | backlog
+            | 3s 1 received id=a; 325s 1 received id=unacknowledged | | UNDECIDED | backlog
+            | 3s 1 received id=b; 90s 1 received id=a | {pause: {node: 2, at: 29s, lasts: 2s}} | PASSED |
+            within: 5s | 3s 1 received id=b; 41s 1 received id=a | {pause: {node: 2, at: 4s, lasts: 36s}} | PASSED |
+            within: 5s | 2200ms 0 sent id=c; 3s 1 received id=a; 28s 1 received id=c; 31s 1 received id=b | | PASSED |
+            duplicates: false | 3s 2 sent id=a; 4s 1 received id=a; 5s 1 received id=a; 6s 1 received id=b | | UNDECIDED | more than once
+            order: true | 3s 2 sent id=b; 4s 1 received id=b; 5s 1 received id=a; 6s 1 received id=b | | UNDECIDED | more than once
             duplicates: false | 3s 1 received id=a; 4s 2 received id=a | | FAILED | by node 1 at 3s, and again by node 2
             order: true | 3s 1 received id=a; 4s 1 received id=b; 5s 1 received id=a | | PASSED |
             order: true | 3s 1 received id=b; 4s 1 received id=a | | FAILED | sent message a before b
@@ -142,6 +152,37 @@ class ApplicationChecksTest {
                         + (id == lost ? "" : ";" + (260 + id * serviceMillis) + "ms 1 received id=" + id))
                 .collect(Collectors.joining(";"));
         assertVerdict(scenario("delivery: {}", script, "duration=" + duration), status, null);
+    }
+
+    @Test
+    void sequenceNumbersMayStartAgainWithTheirSender() {
+        String script = "1s 0 sent id=a sequence=5; 2s 1 received id=a; 5s 0 sent id=b sequence=1; 6s 1 received id=b";
+        String restart = faults("{kill: {node: 0, at: 3s}}, {restart: {node: 0, at: 4s}}");
+        assertVerdict(scenario("delivery: {order: true}", script, restart), CheckStatus.PASSED, null);
+    }
+
+    @Test
+    void theHoldersOfAFencedLockMayExitWithoutARelease() {
+        String script = "1s 0 acquired token=1; 2s 2 used token=1; 3s 1 acquired token=2; 4s 2 used token=2";
+        String exits = faults("{kill: {node: 0, at: 5s}}, {kill: {node: 1, at: 5s}}");
+        assertVerdict(scenario("mutualExclusion: {fencing: true}", script, exits), CheckStatus.PASSED, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, 0", "900, 1"})
+    void aMessageInFlightNeedsNoRepeat(long endMillis, int doubts) {
+        Scenario scenario = scenario("delivery: {}", "");
+        Suspicions suspicions = new Suspicions(Duration.ofMillis(endMillis), false);
+        Invariant check = ApplicationChecks.of(
+                        scenario, FaultHistory.NONE, suspicions, new KnownFailures(scenario), true)
+                .get(0);
+
+        check.observe(100_000_000, 0, new ApplicationEvent("sent", Map.of("id", "a")));
+        check.observe(200_000_000, 1, new ApplicationEvent("received", Map.of("id", "a")));
+        check.observe(300_000_000, 0, new ApplicationEvent("sent", Map.of("id", "b")));
+        check.finish(endMillis * 1_000_000);
+
+        assertThat(suspicions.doubts()).hasSize(doubts);
     }
 
     @Test
