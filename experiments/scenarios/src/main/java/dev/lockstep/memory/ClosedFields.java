@@ -38,18 +38,19 @@ final class ClosedFields {
     private static final List<Class<?>> JVM_TYPES = List.of(
             Module.class,
             ThreadGroup.class,
-            Member.class,
             ReferenceQueue.class,
             Cleaner.class,
-            Cleaner.Cleanable.class,
             ProtectionDomain.class,
             Provider.class,
-            FileSystem.class,
             FileDescriptor.class,
             Charset.class,
             Locale.class,
             ZoneId.class,
             Logger.class);
+
+    /** The same holds for the JDK's implementations of these. Any other, such as a file system in memory, is a node's state. */
+    private static final List<Class<?>> IMPLEMENTED_TYPES =
+            List.of(Member.class, Cleaner.Cleanable.class, FileSystem.class);
 
     /** The depth of a stack depends on how the run is driven. */
     private static final Set<String> STACK_FIELDS = Set.of("backtrace", "stackTrace");
@@ -66,6 +67,8 @@ final class ClosedFields {
 
     static boolean belongsToJvm(Class<?> type) {
         return JVM_TYPES.stream().anyMatch(shared -> shared.isAssignableFrom(type))
+                || (ClassLayout.isJdk(type)
+                        && IMPLEMENTED_TYPES.stream().anyMatch(shared -> shared.isAssignableFrom(type)))
                 || (type.getPackageName().equals(MethodHandle.class.getPackageName())
                         && !MethodHandle.class.isAssignableFrom(type));
     }

@@ -116,8 +116,18 @@ public final class SizeHistory {
 
     /** Returns the fields that end larger than they were in the first half, even by one step, except for the workload's data. */
     public List<Growth> lateGrowth() {
-        return find(series -> (!series.isData || series.holdsRecords)
-                && trend(series, Point::ownBytes).lateGain() >= RESOLUTION_BYTES);
+        return find(this::gainsLate);
+    }
+
+    /** Returns those of the {@link #lateGrowth} that still grow in the last samples. */
+    public List<Growth> ongoingGrowth() {
+        return find(
+                series -> gainsLate(series) && trend(series, Point::ownBytes).endsAtNewHigh());
+    }
+
+    private boolean gainsLate(Series series) {
+        return (!series.isData || series.holdsRecords)
+                && trend(series, Point::ownBytes).lateGain() >= RESOLUTION_BYTES;
     }
 
     /** Returns the workload's data that grows. */

@@ -69,6 +69,11 @@ public final class Trend {
         return gain >= highest(first, count / 2) - lowest(first, count / 2) ? gain : 0;
     }
 
+    /** Returns whether the last two values exceed all but the last five. */
+    boolean endsAtNewHigh() {
+        return lowest(values.length - 2, values.length) > highest(0, values.length - 5);
+    }
+
     /** Returns whether each of the last two quarters ends above all that preceded it. A buffer that was enlarged once does not. */
     boolean gainsRepeatedly() {
         int count = values.length;

@@ -193,6 +193,19 @@ class LeakCheckTest {
     }
 
     @Test
+    void aNodeThatIsDownAtEverySampleIsExaminedInARepeat() {
+        assertVerdict(
+                scenario(
+                        Keeps.TICKS_OF_ONE_NODE,
+                        "clients=1",
+                        "workload.openLoop.start=1s",
+                        "workload.openLoop.rate=2",
+                        "faults=[{crash: {node: 1, at: 1ms}}]"),
+                CheckStatus.FAILED,
+                "ticks");
+    }
+
+    @Test
     void aLeakThatBeginsLateDoesNotPass() {
         assertVerdict(scenario(Keeps.LATE_TICKS), CheckStatus.FAILED, "ticks (Receipt)");
     }

@@ -3,6 +3,7 @@ package dev.lockstep.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Value;
+import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
 import java.security.MessageDigest;
 import java.util.AbstractList;
@@ -86,6 +87,14 @@ class ObjectGraphTest {
                 Collections.unmodifiableSet(new TreeMap<>(Map.of(1, new byte[1 << 20])).keySet()));
 
         assertThat(bytes(graph().withClosedFields(), wrappers)).isGreaterThan(1 << 20);
+    }
+
+    @Test
+    void aNodesOwnImplementationOfAJvmTypeIsCounted() {
+        List<byte[]> buffers = new ArrayList<>(List.of(new byte[1 << 20]));
+        Cleaner.Cleanable resource = buffers::clear;
+
+        assertThat(bytes(graph().withClosedFields(), new Holder(resource))).isGreaterThan(1 << 20);
     }
 
     @Test

@@ -249,6 +249,11 @@ public final class LeakCheck implements Invariant {
                         id,
                         "only " + sampled.size() + " of " + cluster.size()
                                 + " nodes were sampled; use a smaller cluster"));
+        for (int id : sampled) {
+            if (!tooLarge.contains(id) && lifetimes.stream().noneMatch(life -> life.node() == id)) {
+                lifetimes.add(new Lifetime(id, false)); // it was down at every sample
+            }
+        }
         verdict = new LeakVerdict(scenario, suspicions, lifetimes, shared, unread);
         verdict.conclude(2 * maxReferences < NodeSizes.MAX_REFERENCES);
         if (isDecorated) {

@@ -92,9 +92,12 @@ final class LeakVerdict {
         decided.add(life);
         byDesign.addAll(life.sizes().growthByDesign());
         List<Growth> suspects = classifyGrowth(life);
-        if (mayRepeat && !suspicions.isRepeat()) {
-            life.sizes()
-                    .lateGrowth()
+        if (!suspicions.isRepeat()) {
+            List<Growth> ongoing = life.sizes().ongoingGrowth().stream()
+                    .filter(growth -> !life.followsKeys(growth))
+                    .toList();
+            suspects.addAll(ongoing);
+            (mayRepeat ? life.sizes().lateGrowth() : ongoing)
                     .forEach(growth -> open.add(doubt(life.node(), growth.text() + ", but only lately")));
         }
         boolean hasLatePhase = scenario.workload() instanceof Phases load
