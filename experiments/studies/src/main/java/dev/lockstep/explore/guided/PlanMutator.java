@@ -20,6 +20,8 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
@@ -221,18 +223,34 @@ final class PlanMutator {
     private Scenario withLaterRecovery(Scenario child, Duration later) {
         faults.replaceAll(
                 fault -> FaultType.of(fault) == FaultType.HEAL ? new Fault.Heal(postponed(fault.at(), later)) : fault);
-        Liveness liveness = child.checks().liveness();
+        Checks checks = child.checks();
+        Liveness liveness = checks.liveness();
+        Duration longer = Duration.ZERO;
+        if (liveness != null) {
+            longer = growthOfBound(liveness, later);
+            checks = checks.withLiveness(
+                    new Liveness(liveness.from().plus(later), liveness.within().plus(longer), liveness.optional()));
+        }
         return child.toBuilder()
                 .faults(allowedFaults())
-                .checks(
-                        liveness == null
-                                ? child.checks()
-                                : child.checks()
-                                        .withLiveness(new Liveness(
-                                                liveness.from().plus(later), liveness.within(), liveness.optional())))
+                .checks(checks)
                 .workload(withLaterEnd(child.workload(), later))
-                .duration(child.duration().plus(later))
+                .duration(child.duration().plus(later).plus(longer))
                 .build();
+    }
+
+    /**
+     * Returns how much the protocol's liveness bound grows if the core heals later, because backlog and backoff build up
+     * meanwhile. A limit below that bound is the user's own, and does not grow.
+     */
+    private Duration growthOfBound(Liveness liveness, Duration later) {
+        Duration hop = Duration.ofNanos(1);
+        Duration before = parent.deployment().livenessBound(new Synchrony(liveness.from(), hop));
+        Duration after =
+                parent.deployment().livenessBound(new Synchrony(liveness.from().plus(later), hop));
+        return before == null || after == null || liveness.within().compareTo(before) < 0
+                ? Duration.ZERO
+                : after.minus(before);
     }
 
     /** Postpones the start and stop times of a generated load that lie after the phase. */

@@ -22,8 +22,10 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.KnownFailure;
+import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -33,12 +35,15 @@ import dev.lockstep.sweep.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +79,37 @@ class GuidedStrategyTest {
                     .isNotEmpty()
                     .isEqualTo(original);
         }
+    }
+
+    @Test
+    void aMutantThatHealsLaterStillAllowsTheLivenessBoundOfTheProtocol() {
+        Scenario quiet = ScenarioTree.of(BASE)
+                .with(List.of("duration=60s", "randomFaults=null", "faults=[heal: {at: 10s}]", "checks.watchdog=null"))
+                .bind();
+        Function<Duration, Duration> bound =
+                from -> quiet.deployment().livenessBound(new Synchrony(from, Duration.ofMillis(10)));
+        Duration healed = Duration.ofSeconds(10);
+        Scenario parent = quiet.toBuilder()
+                .checks(quiet.checks().withLiveness(new Liveness(healed, bound.apply(healed), true)))
+                .build();
+        Scenario donor = ScenarioTree.of(parent)
+                .with(List.of("faults=[degrade: {from: [1], at: 8s, lasts: 9s, delay: 3s}, heal: {at: 10s}]"))
+                .bind();
+        FaultPhase phase =
+                FaultPhase.of(parent, FaultCatalog.Factory.WITHOUT_SOCKETS).orElseThrow();
+
+        List<Liveness> postponed = LongStream.range(0, 20)
+                .mapToObj(i -> new PlanMutator(parent, phase, new KeyedDraw(i, "test", "splice", 0))
+                        .splice(donor, phase)
+                        .build())
+                .flatMap(Optional::stream)
+                .map(child -> child.checks().liveness())
+                .filter(liveness -> liveness.from().compareTo(healed) > 0)
+                .toList();
+
+        assertThat(postponed)
+                .isNotEmpty()
+                .allSatisfy(liveness -> assertThat(liveness.within()).isEqualTo(bound.apply(liveness.from())));
     }
 
     @Test
