@@ -114,7 +114,7 @@ public final class Recovery implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         AwaitedOperation operation = waits.operationOf(timeNanos, event);
         check(timeNanos);
-        excuses.follow(timeNanos, event);
+        excuses.follow(timeNanos, node, event);
         if (operation != null) {
             clients.set(node);
             if (timeNanos >= healedNanos) {

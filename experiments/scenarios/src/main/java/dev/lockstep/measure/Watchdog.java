@@ -146,7 +146,7 @@ public final class Watchdog implements Invariant {
             return;
         }
         check(timeNanos);
-        excuses.follow(timeNanos, event);
+        excuses.follow(timeNanos, node, event);
         AwaitedOperation operation = operationOf(timeNanos, node, event);
         if (starvation != null) {
             starvation.observe(timeNanos, node, event, operation);

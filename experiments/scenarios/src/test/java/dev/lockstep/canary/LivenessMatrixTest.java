@@ -178,6 +178,14 @@ class LivenessMatrixTest {
                 10);
     }
 
+    @TestFactory
+    Stream<DynamicTest> anOutageLongAfterALossOfDataDoesNotPass() {
+        return cells().filter(cell -> cell.check == Check.PROGRESS
+                        && cell.scope == Scope.FOR_A_WHILE
+                        && cell.circumstance.is(Excuse.BEYOND_FAULT_MODEL))
+                .map(Cell::test);
+    }
+
     /** With its default timeouts, the bound of Raft is over a minute. */
     @TestFactory
     Stream<DynamicTest> aLongOutageWithinTheBoundOfTheProtocolDoesNotPass() {

@@ -87,6 +87,7 @@ class NeededExcusesTest {
         return switch (excuse) {
             case IMPATIENT_CLIENTS -> "giveUpAfter is shorter";
             case ADMINISTRATION -> "after an administrative action";
+            case BEYOND_FAULT_MODEL -> "beyond the fault model";
             case LOAD_SHEDDING -> "shed load";
             case BARE_QUORUM -> "no spare replica";
             case BANDWIDTH_LIMIT -> "a bandwidth limit was busy";
@@ -136,7 +137,7 @@ class NeededExcusesTest {
     }
 
     private static void assertNeeded(Excuse excuse, Supplier<RunResult> run) {
-        boolean neverRecovers = excuse == Excuse.BAD_LUCK || excuse == Excuse.BEYOND_FAULT_MODEL;
+        boolean neverRecovers = excuse == Excuse.BAD_LUCK;
         RunResult excused = run.get();
         assertThat(excused.status())
                 .as("%s", excused.checks())

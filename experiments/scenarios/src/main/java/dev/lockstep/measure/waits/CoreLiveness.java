@@ -116,7 +116,7 @@ public final class CoreLiveness implements Invariant {
         if (timeNanos >= nextSampleNanos) {
             sample(timeNanos);
         }
-        excuses.follow(timeNanos, event);
+        excuses.follow(timeNanos, node, event);
         guarantees.follow(timeNanos, node, event);
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         haveFaultsChanged |= faults.follow(timeNanos, node, event);

@@ -29,10 +29,6 @@ public enum Excuse {
             "A fault has begun or ended, or an administrative action was requested",
             "The group, until its links have settled, and then as long again as faults had kept clients waiting. Until it serves other clients, or has served this one after a whole limit, the limit is at least the protocol's `livenessBound`",
             STARVATION),
-    BEYOND_FAULT_MODEL(
-            "A replica has lost synced data, or a client is Byzantine",
-            "The group, for the rest of the run",
-            STARVATION),
     BAD_LUCK(
             "The network loses messages, or replicas are down",
             "Consecutive lost operations, until their probability is below 10⁻⁹. One that blocks a closed loop is covered only if the protocol declares neither `toleratedFaults` nor a `livenessBound`",
@@ -58,6 +54,8 @@ public enum Excuse {
             STARVATION,
             DERIVED_RECOVERY,
             OPTIONAL_LIVENESS),
+    BEYOND_FAULT_MODEL(
+            "A replica has lost synced data, or a client is Byzantine", "The group, from then on", STARVATION),
     ADMINISTRATION(
             "The protocol guarantees nothing after an administrative action, as Raft with forwarding, or with neither pre-votes nor stickiness",
             "The group, from its first action on",

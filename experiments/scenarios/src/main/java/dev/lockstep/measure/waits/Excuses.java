@@ -21,7 +21,7 @@ public interface Excuses {
     }
 
     /** Collects evidence. Call this for each event. */
-    default void follow(long timeNanos, ProtocolEvent event) {}
+    default void follow(long timeNanos, int node, ProtocolEvent event) {}
 
     /** Returns whether the evidence for a limit is read from the running simulation, so that its check cannot be deferred. */
     default boolean readsSimulation(TimeLimit limit) {

@@ -58,7 +58,6 @@ final class StablePeriod {
 
     private boolean hasChanged;
     private boolean wasAdministered;
-    private boolean isBeyondFaultModel;
 
     StablePeriod(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits, Excuses excuses) {
         this.excuses = excuses;
@@ -105,8 +104,6 @@ final class StablePeriod {
         faults.follow(timeNanos, node, event);
         history.put(timeNanos, new FaultyTime(faultyNanos, !faults.isEmpty()));
         wasAdministered |= event instanceof AdministrationEvent.Requested;
-        isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
-                || (event instanceof NodeLifecycle.Compromised && nodes.group().isClient(node));
         hasChanged = true;
         beganNanos = timeNanos;
         assessAtNanos = timeNanos + ASSESS_AFTER_NANOS;
@@ -131,8 +128,7 @@ final class StablePeriod {
     void assess(long unservedSinceNanos) {
         assessAtNanos = NEVER;
         boolean isFaulty = !faults.isEmpty() && has(Excuse.FAULT);
-        if ((isBeyondFaultModel && has(Excuse.BEYOND_FAULT_MODEL))
-                || (isFaulty && guarantees.tolerated().isEmpty())) {
+        if (isFaulty && guarantees.tolerated().isEmpty()) {
             return;
         }
         core = isFaulty || wasAdministered ? faults.health().core() : null;

@@ -46,7 +46,7 @@ final class ExcusedCheck extends InterceptingCheck {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        excuses.follow(timeNanos, event);
+        excuses.follow(timeNanos, node, event);
         super.observe(timeNanos, node, event);
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.waits.Backlog;
@@ -122,6 +123,7 @@ public final class RunExcuses implements Observer {
         private final int group;
         private final NavigableSet<Long> throttledNanos = new TreeSet<>();
         private long firstActionNanos = Long.MAX_VALUE;
+        private long beyondFaultModelNanos = Long.MAX_VALUE;
         private long nextSampleNanos;
         private List<Undecided> undecided = List.of();
 
@@ -150,10 +152,14 @@ public final class RunExcuses implements Observer {
         private @Nullable String evidence(Excuse excuse, Overdue wait) {
             return switch (excuse) {
                 // these stop the clock of a rule, so that no wait under them becomes overdue
-                case FAULT, RECOVERY, BEYOND_FAULT_MODEL, BAD_LUCK, UNSUPPORTED_KIND, BACKLOG, EARLY_FAILURE -> null;
+                case FAULT, RECOVERY, BAD_LUCK, UNSUPPORTED_KIND, BACKLOG, EARLY_FAILURE -> null;
                 case NO_QUORUM -> when(limitsLeaveNoQuorum(wait), "bandwidth limits left no quorum");
                 case IMPATIENT_CLIENTS ->
                     wait.facts().hasFailed() && !wait.facts().rulesOutOverload() ? whyClientsGiveUp(wait) : null;
+                case BEYOND_FAULT_MODEL ->
+                    when(
+                            beyondFaultModelNanos <= wait.untilNanos(),
+                            "lost synced data or a Byzantine client is beyond the fault model");
                 case ADMINISTRATION ->
                     when(
                             !deployment.survivesAdministration() && followsAnAction(wait),
@@ -302,7 +308,7 @@ public final class RunExcuses implements Observer {
         }
 
         @Override
-        public void follow(long timeNanos, ProtocolEvent event) {
+        public void follow(long timeNanos, int node, ProtocolEvent event) {
             if (timeNanos >= nextSampleNanos && load != null) {
                 nextSampleNanos = load.sample(timeNanos);
             }
@@ -310,6 +316,10 @@ public final class RunExcuses implements Observer {
                 throttledNanos.add(timeNanos - timeNanos % THROTTLE_RESOLUTION_NANOS);
             } else if (event instanceof AdministrationEvent.Requested) {
                 firstActionNanos = Math.min(firstActionNanos, timeNanos);
+            } else if (NodeLifecycle.losesSyncedData(event)
+                    || (event instanceof NodeLifecycle.Compromised
+                            && groups.one().isClient(node))) {
+                beyondFaultModelNanos = Math.min(beyondFaultModelNanos, timeNanos);
             }
         }
 
