@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scenario over a grid of parameters and seeds, as {@code lockstep sweep} does. With {@link #compareWith} it compares
@@ -45,38 +45,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Experiment {
 
-    private final Grid grid;
-    private final Seeds seeds;
-    private final List<String> metrics;
-    private final List<Map.Entry<String, Object>> control;
-    private final int workers;
-    private final @Nullable Path directory;
+    final Setup setup;
 
-    private Experiment(
-            Grid grid,
-            Seeds seeds,
-            List<String> metrics,
-            List<Map.Entry<String, Object>> control,
-            int workers,
-            @Nullable Path directory) {
-        this.grid = grid;
-        this.seeds = seeds;
-        this.metrics = metrics;
-        this.control = control;
-        this.workers = workers;
-        this.directory = directory;
+    private Experiment(Setup setup) {
+        this.setup = setup;
     }
 
     /** Returns an experiment on the given scenario that uses seeds 1 to 10 and all cores. */
     public static Experiment of(Scenario scenario) {
-        Grid grid = new Grid(scenario, List.of(), List.of());
-        return new Experiment(
-                grid,
-                Seeds.range(1, 10),
-                List.of(),
-                List.of(),
-                Runtime.getRuntime().availableProcessors(),
-                null);
+        return new Experiment(new Setup(new Grid(scenario, List.of(), List.of())));
     }
 
     /**
@@ -99,7 +76,7 @@ public final class Experiment {
 
     /** Like {@link #vary(String, Object...)}, with each element of the list as a value. */
     public Experiment vary(String path, List<?> values) {
-        return with(grid.with(Parameter.ofField(path, values)));
+        return with(setup.grid.with(Parameter.ofField(path, values)));
     }
 
     /**
@@ -113,7 +90,7 @@ public final class Experiment {
      */
     public <T> Experiment vary(
             String label, List<T> values, BiFunction<ScenarioBuilder, ? super T, ScenarioBuilder> change) {
-        return with(grid.with(Parameter.ofFunction(label, values, change)));
+        return with(setup.grid.with(Parameter.ofFunction(label, values, change)));
     }
 
     /**
@@ -121,18 +98,18 @@ public final class Experiment {
      * has that name, it is named after the fields that differ.
      */
     public Experiment compareWith(Scenario other) {
-        return compareWith(grid.nameOfArm(other), other);
+        return compareWith(setup.grid.nameOfArm(other), other);
     }
 
     /** Adds an arm with this name to compare with the first scenario. */
     public Experiment compareWith(String arm, Scenario other) {
-        return with(grid.with(
+        return with(setup.grid.with(
                 new Grid.Arm(arm, (base, fixed) -> ScenarioTree.of(other).with(fixed))));
     }
 
     /** Adds an arm that is a modified copy of the first scenario. */
     public Experiment compareWith(String arm, UnaryOperator<ScenarioBuilder> change) {
-        return with(grid.with(new Grid.Arm(
+        return with(setup.grid.with(new Grid.Arm(
                 arm,
                 (base, fixed) -> ScenarioTree.of(
                         change.apply(base.with(fixed).bind().toBuilder()).unvalidated()))));
@@ -140,8 +117,7 @@ public final class Experiment {
 
     /** Compares every cell with the control cell, which has this value. Call it once for each varied parameter. */
     public Experiment control(String parameter, Object value) {
-        return new Experiment(
-                grid, seeds, metrics, Grid.append(control, Map.entry(parameter, value)), workers, directory);
+        return with(copy -> copy.control = Grid.append(copy.control, Map.entry(parameter, value)));
     }
 
     /** Runs every cell with the seeds from {@code first} to {@code last}, inclusive. */
@@ -149,24 +125,24 @@ public final class Experiment {
         if (first > last) {
             throw new IllegalArgumentException("first=" + first + " must be at most last=" + last);
         }
-        return new Experiment(grid, Seeds.range(first, last), metrics, control, workers, directory);
+        return with(copy -> copy.seeds = Seeds.range(first, last));
     }
 
     /** Adds metrics to print, chart and compare, which replace the defaults. Estimates are available for all metrics. */
     public Experiment measure(Metric... more) {
-        List<String> all = Stream.concat(metrics.stream(), Stream.of(more).map(Metric::name))
+        List<String> all = Stream.concat(setup.metrics.stream(), Stream.of(more).map(Metric::name))
                 .toList();
-        return new Experiment(grid, seeds, all, control, workers, directory);
+        return with(copy -> copy.metrics = all);
     }
 
     /** Sets the number of runs that execute concurrently. Results do not depend on it. */
     public Experiment parallel(int count) {
-        return new Experiment(grid, seeds, metrics, control, Sweep.requireWorkers(count), directory);
+        return with(copy -> copy.workers = Sweep.requireWorkers(count));
     }
 
     /** Saves every run and capsule in a directory, as {@code --out} does. The directory must not already contain a sweep. */
     public Experiment saveTo(Path out) {
-        return new Experiment(grid, seeds, metrics, control, workers, out);
+        return with(copy -> copy.directory = out);
     }
 
     /**
@@ -176,6 +152,11 @@ public final class Experiment {
      * @throws IllegalArgumentException if a cell, a metric or the control is invalid
      */
     public ExperimentResult run() {
+        Grid grid = setup.grid;
+        Seeds seeds = setup.seedsOrFirst(10);
+        List<String> metrics = setup.metrics;
+        List<Map.Entry<String, Object>> control = setup.control;
+        Path directory = setup.directory;
         if ((grid.isComparison() || !control.isEmpty()) && seeds.count() < 2) {
             throw new IllegalArgumentException("seeds=" + seeds + " must be at least two seeds for a comparison");
         }
@@ -183,7 +164,7 @@ public final class Experiment {
             throw new IllegalArgumentException("control=" + control
                     + " must not be combined with compareWith: arms are compared with the first scenario");
         }
-        SweepExecution execution = grid.prepare(seeds, workers);
+        SweepExecution execution = grid.prepare(seeds, setup.workers());
         MetricRegistry known = execution.plan().metrics();
         metrics.forEach(known::require);
         if (grid.isComparison()) {
@@ -201,6 +182,12 @@ public final class Experiment {
     }
 
     private Experiment with(Grid changed) {
-        return new Experiment(changed, seeds, metrics, control, workers, directory);
+        return with(copy -> copy.grid = changed);
+    }
+
+    private Experiment with(Consumer<Setup> change) {
+        Setup copy = setup.copy();
+        change.accept(copy);
+        return new Experiment(copy);
     }
 }

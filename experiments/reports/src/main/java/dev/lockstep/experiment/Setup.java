@@ -1,0 +1,87 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.sweep.Seeds;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What the methods of an {@link Experiment} have set. It is changed only right after {@link #copy}. */
+final class Setup {
+
+    /** A setting that not every way of running an experiment can apply. */
+    enum Setting {
+        VARY(
+                "vary with several values",
+                setup -> setup.grid.parameters().stream().anyMatch(parameter -> !parameter.isFixedField())),
+        COMPARE_WITH("compareWith", setup -> setup.grid.isComparison()),
+        CONTROL("control", setup -> !setup.control.isEmpty()),
+        MEASURE("measure", setup -> !setup.metrics.isEmpty()),
+        THRESHOLD("threshold", setup -> !setup.thresholds.isEmpty()),
+        PARALLEL("parallel", setup -> setup.workers != null),
+        SAVE_TO("saveTo", setup -> setup.directory != null);
+
+        private final String method;
+        private final Predicate<Setup> isSet;
+
+        Setting(String method, Predicate<Setup> isSet) {
+            this.method = method;
+            this.isSet = isSet;
+        }
+    }
+
+    Grid grid;
+
+    @Nullable
+    Seeds seeds;
+
+    List<String> metrics = List.of();
+    List<String> thresholds = List.of();
+    List<Map.Entry<String, Object>> control = List.of();
+
+    @Nullable
+    Integer workers;
+
+    @Nullable
+    Path directory;
+
+    Setup(Grid grid) {
+        this.grid = grid;
+    }
+
+    Setup copy() {
+        Setup copy = new Setup(grid);
+        copy.seeds = seeds;
+        copy.metrics = metrics;
+        copy.thresholds = thresholds;
+        copy.control = control;
+        copy.workers = workers;
+        copy.directory = directory;
+        return copy;
+    }
+
+    /** Returns the chosen seeds, or else those from 1 to {@code last}. */
+    Seeds seedsOrFirst(long last) {
+        return Objects.requireNonNullElse(seeds, Seeds.range(1, last));
+    }
+
+    int workers() {
+        return Objects.requireNonNullElse(workers, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Rejects every other setting, which {@code method} would ignore. */
+    void requireOnly(String method, Setting... applied) {
+        Set<Setting> others = EnumSet.allOf(Setting.class);
+        others.removeAll(List.of(applied));
+        for (Setting setting : others) {
+            if (setting.isSet.test(this)) {
+                throw new IllegalArgumentException(
+                        setting.method + " must not be combined with " + method + ", which cannot apply it");
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.page.Page;
+import dev.lockstep.page.PageFile;
+import dev.lockstep.report.Origin;
+import dev.lockstep.report.Summary;
+import dev.lockstep.store.ConsoleText;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * What every result of an {@link Experiment} can do: print and write what its command does, and fail a test.
+ *
+ * @param <R> the type of the result, which each method returns for chaining
+ */
+public abstract class StudyResult<R extends StudyResult<R>> {
+
+    private final String caller = caller();
+
+    StudyResult() {}
+
+    /** Prints what {@link #printSummary()} does, and then the details. */
+    public R print() {
+        return print(ConsoleText.standardOutput());
+    }
+
+    /** Like {@link #print()}, to this stream. */
+    public R print(PrintStream out) {
+        printHeading(out);
+        summary().printBefore(this::printDetails, out);
+        out.flush();
+        return self();
+    }
+
+    /** Prints the verdict and the main results. After a failure, also prints its violation and the replay command. */
+    public R printSummary() {
+        return printSummary(ConsoleText.standardOutput());
+    }
+
+    /** Like {@link #printSummary()}, to this stream. */
+    public R printSummary(PrintStream out) {
+        printHeading(out);
+        summary().print(out);
+        out.flush();
+        return self();
+    }
+
+    /**
+     * Writes a self-contained HTML page with charts, or Markdown.
+     *
+     * @throws IllegalArgumentException if the name ends in neither {@code .html} nor {@code .md}, or the file cannot be written
+     */
+    public R report(Path file) {
+        PageFile.write(Origin.on(page(), runtimeRevisions()), file);
+        return self();
+    }
+
+    /** Like {@link #report(Path)}. */
+    public R report(String file) {
+        return report(Path.of(file));
+    }
+
+    /**
+     * Asserts that the result can be relied on and meets its requirements. A check that remained undecided is not a pass.
+     *
+     * @throws AssertionError with the explanation that the command prints
+     */
+    public R assertPassed() {
+        whyNotPassed().ifPresent(explanation -> {
+            throw new AssertionError(explanation);
+        });
+        return self();
+    }
+
+    /** Returns the output of {@link #print()}. */
+    @Override
+    public String toString() {
+        return text(this::print);
+    }
+
+    abstract void printHeading(PrintStream out);
+
+    abstract Summary summary();
+
+    abstract void printDetails(PrintStream out);
+
+    /** Returns the report without its provenance. {@code command} is the line that says how to reproduce it. */
+    abstract Page page(String command);
+
+    abstract Collection<Integer> runtimeRevisions();
+
+    abstract Optional<String> whyNotPassed();
+
+    final Page page() {
+        return page("# run the Java method " + caller);
+    }
+
+    static String text(Consumer<PrintStream> printer) {
+        return String.join(System.lineSeparator(), Summary.linesOf(printer)).stripTrailing();
+    }
+
+    @SuppressWarnings("unchecked")
+    private R self() {
+        return (R) this;
+    }
+
+    private static String caller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.dropWhile(frame -> frame.getDeclaringClass() != Experiment.class)
+                        .filter(frame -> frame.getDeclaringClass() != Experiment.class)
+                        .findFirst())
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .orElse("the experiment");
+    }
+}
