@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,13 @@ public final class FieldSize {
 
     boolean holdsRecords() {
         return holdsRecords;
+    }
+
+    /** Returns whether these are maps or sets that can gain keys. The immutable ones of the JDK and Guava have no common type. */
+    boolean acceptsKeys() {
+        return type != null
+                && (Map.class.isAssignableFrom(type) || Set.class.isAssignableFrom(type))
+                && !type.getName().contains("Immutable");
     }
 
     boolean isData() {

@@ -19,12 +19,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +43,8 @@ final class ObjectGraph {
 
     private static final String BYTES = byte[].class.getName();
     private static final String OBJECTS = Object[].class.getName();
+
+    private static final Object COMPARATOR_STEP = new Object();
 
     private final HeapLayout layout;
     private final Predicate<Object> isBoundary;
@@ -195,6 +202,22 @@ final class ObjectGraph {
         }
         boolean isReadable = shape.hasJdkContent() && (readsViews || !shape.isJdkView());
         path.add(bytes, isReadable && visitContent(object, shape, path) ? 0 : 1);
+        if (readsClosedFields) {
+            comparatorGetter(object)
+                    .map(Supplier::get)
+                    .ifPresent(order -> follow(order, path.child(COMPARATOR_STEP, "comparator")));
+        }
+    }
+
+    private static Optional<Supplier<@Nullable Object>> comparatorGetter(Object object) {
+        if (object instanceof SortedMap<?, ?> map) {
+            return Optional.of(map::comparator);
+        } else if (object instanceof SortedSet<?> set) {
+            return Optional.of(set::comparator);
+        } else if (object instanceof PriorityQueue<?> queue) {
+            return Optional.of(queue::comparator);
+        }
+        return object instanceof PriorityBlockingQueue<?> queue ? Optional.of(queue::comparator) : Optional.empty();
     }
 
     /** Returns whether the size of a JDK object follows from its elements, and is therefore the same on every JDK. */
@@ -204,6 +227,9 @@ final class ObjectGraph {
         }
         if (object instanceof ByteBuffer buffer) {
             return buffer.isDirect(); // a slice on the heap retains its whole array
+        } else if (!ClassLayout.isJdk(object.getClass())
+                && comparatorGetter(object).isPresent()) {
+            return false; // a subclass may override the getter
         }
         return (ClassLayout.isJdk(object.getClass()) && bufferBytes(object) >= 0)
                 || object instanceof Map<?, ?>

@@ -20,6 +20,7 @@ public final class SizeHistory {
 
     private final List<Long> times = new ArrayList<>();
     private final Series root = new Series();
+    private final List<String> prefilled = new ArrayList<>();
 
     /**
      * A field that grows.
@@ -61,6 +62,9 @@ public final class SizeHistory {
     }
 
     private void record(FieldSize size, Series series) {
+        if (series.points.isEmpty() && size.acceptsKeys() && size.totalBytes() >= RESOLUTION_BYTES) {
+            prefilled.add(size.field());
+        }
         series.points.add(new Point(times.size(), size.ownBytes(), size.items(), size.totalBytes()));
         series.field = size.field();
         series.elementClass = size.elementClass();
@@ -71,6 +75,11 @@ public final class SizeHistory {
                 record(child, series.children.computeIfAbsent(child.key(), key -> new Series()));
             }
         }
+    }
+
+    /** Returns a map or set that was already filled when it was first seen. Adding the same keys again shows no growth. */
+    public Optional<String> prefilledField() {
+        return prefilled.stream().findFirst();
     }
 
     public int samples() {

@@ -48,8 +48,9 @@ class LeakCheckTest {
     }
 
     @AfterEach
-    void clearStaticList() {
+    void clearStaticFields() {
         LeakyProtocol.ARCHIVE.clear();
+        LeakyProtocol.SEEN.clear();
     }
 
     @ParameterizedTest
@@ -65,6 +66,12 @@ class LeakCheckTest {
     })
     void aLeakIsNamed(Keeps keeps, String name) {
         assertVerdict(scenario(keeps), CheckStatus.FAILED, name);
+    }
+
+    @Test
+    void aStaticMapThatAnEarlierRunFilledDoesNotPass() {
+        assertVerdict(scenario(Keeps.STATIC_MAP), CheckStatus.FAILED, "SEEN (Receipt) grows");
+        assertVerdict(scenario(Keeps.STATIC_MAP), CheckStatus.UNDECIDED, "SEEN may hold the keys of an earlier run");
     }
 
     @Test

@@ -40,6 +40,7 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
         /** The same on node 40, from the start. */
         TICKS_OF_NODE_40,
         STATIC_LIST,
+        STATIC_MAP,
         LIST_PER_CLIENT,
         /** The last version of each key. */
         STORE,
@@ -74,6 +75,9 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
 
     /** Tests must clear it. */
     static final List<Receipt> ARCHIVE = new ArrayList<>();
+
+    /** Tests must clear it. */
+    static final Map<Long, Receipt> SEEN = new HashMap<>();
 
     @Override
     public String name() {
@@ -155,6 +159,7 @@ public final class LeakyProtocol implements Protocol<LeakyProtocol.Options> {
                 case DOUBLING_BUFFER -> write();
                 case CHAIN -> last = new Link(last, receipt.text());
                 case STATIC_LIST -> archive(receipt);
+                case STATIC_MAP -> SEEN.putIfAbsent(request.id(), receipt);
                 case LIST_PER_CLIENT ->
                     sessions.computeIfAbsent(from, client -> new ArrayList<>()).add(receipt);
                 case STORE -> store.put(request.key(), receipt);

@@ -9,9 +9,13 @@ import java.security.MessageDigest;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +91,28 @@ class ObjectGraphTest {
                 Collections.unmodifiableSet(new TreeMap<>(Map.of(1, new byte[1 << 20])).keySet()));
 
         assertThat(bytes(graph().withClosedFields(), wrappers)).isGreaterThan(1 << 20);
+    }
+
+    @Test
+    void whatOnlyAComparatorRefersToIsCounted() {
+        byte[] ranks = new byte[1 << 20];
+        Comparator<Integer> order = Comparator.comparingInt(id -> ranks[id]);
+        Object subclass = new TreeSet<>(order) {
+            @Override
+            public Comparator<Integer> comparator() {
+                throw new AssertionError("the node's code was called");
+            }
+        };
+
+        for (Object sorted : List.of(
+                new TreeMap<>(order),
+                new TreeSet<>(order),
+                new PriorityQueue<>(order),
+                new PriorityBlockingQueue<>(1, order),
+                subclass)) {
+            assertThat(bytes(graph().withClosedFields(), sorted)).isGreaterThan(1 << 20);
+            assertThat(bytes(graph(), sorted)).as("in older revisions").isLessThan(1 << 10);
+        }
     }
 
     @Test

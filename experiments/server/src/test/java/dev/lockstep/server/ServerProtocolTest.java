@@ -86,6 +86,18 @@ final class ServerProtocolTest {
     }
 
     @Test
+    void aMemoryLimitAppliesDuringFinalReads() {
+        RunResult result = Runner.run(
+                toy(
+                        "options.mainClass=org.example.toyserver.LateAllocatingServer",
+                        "memory.limit=1MiB",
+                        "checks.watchdog=null"),
+                1);
+
+        assertThat(result.measures().get("outOfMemoryKills").longValue()).isEqualTo(3);
+    }
+
+    @Test
     void aCorrectServerPassesEveryCheckAndRepeats() {
         RunResult result = withBug("none");
 

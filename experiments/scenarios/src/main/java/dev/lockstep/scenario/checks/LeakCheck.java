@@ -34,6 +34,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -64,6 +65,14 @@ public final class LeakCheck implements Invariant {
 
     private static final long WORK_PER_EVENT = 16;
 
+    /** The number of runs that have shared the static fields of a protocol. */
+    private static final ClassValue<AtomicLong> RUNS = new ClassValue<>() {
+        @Override
+        protected AtomicLong computeValue(Class<?> type) {
+            return new AtomicLong();
+        }
+    };
+
     private final Scenario scenario;
     private final Suspicions suspicions;
     private final Object protocol;
@@ -93,7 +102,6 @@ public final class LeakCheck implements Invariant {
     private long appends;
     private boolean isDecorated;
     private long faults;
-    private long maxReferences;
     private long maxBytes;
 
     /**
@@ -118,6 +126,11 @@ public final class LeakCheck implements Invariant {
         this.dueNanos = fromNanos;
         IntStream.range(0, cluster.replicas()).limit(MAX_REPLICAS).forEach(sampled::add);
         IntStream.range(cluster.replicas(), cluster.size()).limit(MAX_CLIENTS).forEach(sampled::add);
+    }
+
+    /** Records a run, with or without this check, because it may leave keys in static fields. */
+    public static void countRun(Object protocol) {
+        RUNS.get(protocol.getClass()).incrementAndGet();
     }
 
     public void watch(Simulation watched) {
@@ -197,7 +210,7 @@ public final class LeakCheck implements Invariant {
             }
         }
         Optional<FieldSize> statics = sizes.ofShared(protocol);
-        statics.ifPresent(fields -> shared.add(nowNanos, fields, load, 0, 0));
+        statics.ifPresent(fields -> shared.add(nowNanos, fields, load, 0, 0, 0));
         noteUnread(Lifetime.SHARED, statics);
     }
 
@@ -217,7 +230,6 @@ public final class LeakCheck implements Invariant {
         Storage storage = source.hooks().storage(id);
         long earlierWork = sizes.work();
         Optional<FieldSize> fields = sizes.of(node, storage);
-        maxReferences = Math.max(maxReferences, sizes.work() - earlierWork);
         noteUnread(id, fields);
         if (fields.isEmpty()) {
             tooLarge.add(id);
@@ -233,7 +245,8 @@ public final class LeakCheck implements Invariant {
                         fields.get(),
                         load,
                         storage.endPosition() - storage.firstPosition(),
-                        source.hooks().storedBytes(id));
+                        source.hooks().storedBytes(id),
+                        sizes.work() - earlierWork);
         if (!cluster.isClient(id)) {
             lastBytes.put(id, fields.get().totalBytes());
             maxBytes = Math.max(maxBytes, fields.get().totalBytes());
@@ -254,8 +267,16 @@ public final class LeakCheck implements Invariant {
                 lifetimes.add(new Lifetime(id, false)); // it was down at every sample
             }
         }
+        // the second half of a repeat has keys that the run before it did not have
+        if (!suspicions.isRepeat() && RUNS.get(protocol.getClass()).get() > 1) {
+            shared.sizes()
+                    .prefilledField()
+                    .ifPresent(field -> unread.putIfAbsent(
+                            Lifetime.SHARED,
+                            field + " may hold the keys of an earlier run; clear it, or use a new JVM"));
+        }
         verdict = new LeakVerdict(scenario, suspicions, lifetimes, shared, unread);
-        verdict.conclude(2 * maxReferences < NodeSizes.MAX_REFERENCES);
+        verdict.conclude();
         if (isDecorated) {
             verdict.keepSuspicions();
         }

@@ -154,17 +154,16 @@ final class LeakVerdict {
         }
     }
 
-    /**
-     * Requests a repeat, or throws the violation if there can be no longer one.
-     *
-     * @param isMeasurable whether nodes of twice the size could still be measured
-     */
-    void conclude(boolean isMeasurable) {
+    /** Requests a repeat, or throws the violation if there can be no longer one. */
+    void conclude() {
         leaks.sort(Comparator.comparingDouble((Finding leak) -> leak.growth.bytesPerMinute())
                 .reversed());
         long leakedBytes =
                 leaks.stream().mapToLong(leak -> leak.growth.lastBytes()).sum();
-        boolean isFinal = !mayRepeat || (!leaks.isEmpty() && (!isMeasurable || leakedBytes > MAX_REPEATED_BYTES));
+        boolean isTooFast = decided.stream()
+                .filter(Lifetime::outgrowsRepeat)
+                .anyMatch(life -> leaks.stream().anyMatch(leak -> leak.node == life.node()));
+        boolean isFinal = !mayRepeat || isTooFast || leakedBytes > MAX_REPEATED_BYTES;
         if (isFinal && !leaks.isEmpty()) {
             throw violation();
         } else if (isFinal) {

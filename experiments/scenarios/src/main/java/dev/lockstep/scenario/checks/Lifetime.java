@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.checks;
 
 import dev.lockstep.memory.FieldSize;
+import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.memory.SizeHistory;
 import dev.lockstep.memory.SizeHistory.Growth;
 import dev.lockstep.memory.Trend;
@@ -49,16 +50,16 @@ final class Lifetime {
     record Load(
             long invoked, long abandoned, long pending, long keys, long appends, long faults, boolean isDisturbed) {}
 
-    private record Sample(long nanos, Load load, long storedRecords, long storedBytes) {}
+    private record Sample(long nanos, Load load, long storedRecords, long storedBytes, long references) {}
 
     Lifetime(int node, boolean hasThreads) {
         this.node = node;
         this.hasThreads = hasThreads;
     }
 
-    void add(long nanos, FieldSize fields, Load load, long storedRecords, long storedBytes) {
+    void add(long nanos, FieldSize fields, Load load, long storedRecords, long storedBytes, long references) {
         sizes.add(nanos, fields);
-        samples.add(new Sample(nanos, load, storedRecords, storedBytes));
+        samples.add(new Sample(nanos, load, storedRecords, storedBytes, references));
     }
 
     int node() {
@@ -75,6 +76,14 @@ final class Lifetime {
 
     boolean isLongEnough() {
         return samples.size() >= Trend.MIN_VALUES && nanos() >= SHORTEST.toNanos();
+    }
+
+    /** Returns whether the node's growth alone would make it too large to measure in twice the time. */
+    boolean outgrowsRepeat() {
+        double gained = trend(Sample::references).growthPerMinute()
+                * (double) nanos()
+                / (double) Duration.ofMinutes(1).toNanos();
+        return 2 * gained >= NodeSizes.MAX_REFERENCES;
     }
 
     long endNanos() {

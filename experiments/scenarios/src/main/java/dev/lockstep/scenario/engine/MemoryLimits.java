@@ -88,6 +88,10 @@ final class MemoryLimits implements HostAction {
         long nextNanos = host.nowNanos() + INTERVAL_NANOS;
         if (nextNanos <= lastNanos || (isComplete && host.nowNanos() < lastNanos)) {
             host.schedule(Math.min(nextNanos, lastNanos), this);
+        } else if (isComplete
+                && !components.isStepped()
+                && !components.deployment().finalPhase().isZero()) {
+            host.schedule(nextNanos, this); // the end of a final phase is not known in advance
         }
     }
 

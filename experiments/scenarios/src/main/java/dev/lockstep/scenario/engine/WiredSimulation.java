@@ -101,6 +101,7 @@ record WiredSimulation(
     }
 
     private static @Nullable LeakCheck addLeakCheck(RunComponents components, RunChecks checks) {
+        LeakCheck.countRun(components.deployment().protocol());
         if (!components.scenario().checks().checksLeaks()) {
             return null;
         }

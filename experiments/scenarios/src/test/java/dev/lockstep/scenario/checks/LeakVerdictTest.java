@@ -28,7 +28,9 @@ class LeakVerdictTest {
         APPENDS,
         NEW_KEYS,
         STORED_RECORDS,
-        FILES_OF_THREADS
+        FILES_OF_THREADS,
+        LARGE_NODE,
+        FAST_GROWTH
     }
 
     /** Returns the doubts after 100 samples of a list with this number of elements. */
@@ -51,11 +53,14 @@ class LeakVerdictTest {
                     new NodeSizes().ofShared(state).orElseThrow(),
                     load,
                     given == Circumstance.STORED_RECORDS ? sample : 0,
-                    sample);
+                    sample,
+                    given == Circumstance.LARGE_NODE
+                            ? 3_000_000 + sample
+                            : sample * (given == Circumstance.FAST_GROWTH ? 30_000L : 1));
         }
         LeakVerdict verdict = new LeakVerdict(
                 SCENARIO, new Suspicions(SCENARIO.duration(), isRepeatable), List.of(), life, new TreeMap<>());
-        verdict.conclude(true);
+        verdict.conclude();
         return verdict.undecided().stream().map(Undecided::reason).toList();
     }
 
@@ -63,6 +68,13 @@ class LeakVerdictTest {
     void steadyGrowthWithoutAnExcuseFails() {
         assertThatThrownBy(() -> doubts(Circumstance.NONE, false, sample -> sample))
                 .hasMessageContaining("grows by");
+    }
+
+    @Test
+    void fastGrowthFailsWithoutARepeatButALargeNodeDoesNot() {
+        assertThatThrownBy(() -> doubts(Circumstance.FAST_GROWTH, true, sample -> sample))
+                .hasMessageContaining("grows by");
+        assertThat(doubts(Circumstance.LARGE_NODE, true, sample -> sample)).isEmpty();
     }
 
     @ParameterizedTest
