@@ -13,7 +13,11 @@ public final class DiagnosisPage {
      * diagnosis.
      */
     public static Page of(Diagnosis diagnosis, boolean held, String command) {
-        Report report = new DiagnosisReport(diagnosis).content().scenario(diagnosis.scenario());
+        return of(diagnosis, true, held, command);
+    }
+
+    static Page of(Diagnosis diagnosis, boolean isCommandLine, boolean held, String command) {
+        Report report = new DiagnosisReport(diagnosis, isCommandLine).content().scenario(diagnosis.scenario());
         if (!held) {
             report.banner(Verdicts.failed("in some runs"));
         }

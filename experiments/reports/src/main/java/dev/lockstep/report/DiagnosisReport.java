@@ -31,8 +31,14 @@ public final class DiagnosisReport {
 
     private final Diagnosis diagnosis;
     private final Goal goal;
+    private final boolean isCommandLine;
 
     public DiagnosisReport(Diagnosis diagnosis) {
+        this(diagnosis, true);
+    }
+
+    DiagnosisReport(Diagnosis diagnosis, boolean isCommandLine) {
+        this.isCommandLine = isCommandLine;
         this.diagnosis = diagnosis;
         this.goal = diagnosis.goal();
     }
@@ -136,10 +142,8 @@ public final class DiagnosisReport {
         List<String> verdict = new ArrayList<>();
         Optional<Tried> limit = diagnosis.limit();
         if (limit.isEmpty()) {
-            boolean isSure = !diagnosis.tried().isEmpty()
-                    && diagnosis.tried().stream().noneMatch(tried -> tried.effect() == Effect.NOT_COMPARED);
             verdict.add(
-                    isSure
+                    diagnosis.isConclusive()
                             ? "nothing that was tried limits " + goal.name() + " by 5 % or more"
                             : diagnosis.tried().isEmpty() ? "nothing could be tried" : "no limit was identified");
             return verdict;
@@ -150,7 +154,8 @@ public final class DiagnosisReport {
                 .advice()
                 .ifPresent(change -> verdict.add("best change: "
                         + ShellWords.join(change.proposal().assignments().stream()
-                                .flatMap(assignment -> Stream.of("--set", assignment))
+                                .flatMap(assignment ->
+                                        isCommandLine ? Stream.of("--set", assignment) : Stream.of(assignment))
                                 .toList())
                         + " gains " + unsigned(change)));
         diagnosis

@@ -40,6 +40,11 @@ public interface SweepOutput extends SweepSink {
         return result;
     }
 
+    /** Returns the result without the failures that are reported, but do not fail the command. */
+    default SweepResult forExitCode(SweepResult result) {
+        return result;
+    }
+
     /** Returns whether the result is acceptable, apart from checks and thresholds. */
     default boolean isGood() {
         return true;

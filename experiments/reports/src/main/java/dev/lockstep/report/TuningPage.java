@@ -4,6 +4,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@link TuningReport} as a page, for Markdown and HTML. */
@@ -18,6 +19,10 @@ public final class TuningPage {
 
     /** Returns a page that also says which parameters matter, unless {@code effects} is null. */
     public static Page of(Tuning tuning, @Nullable ParameterEffects effects, String command) {
+        return of(tuning, effects, List.of(), command);
+    }
+
+    static Page of(Tuning tuning, @Nullable ParameterEffects effects, List<String> failures, String command) {
         TuningPlan plan = tuning.plan();
         String goal = (plan.goal().isMaximized() ? "maximize " : "minimize ")
                 + plan.goal().name();
@@ -25,6 +30,7 @@ public final class TuningPage {
         String subtitle = goal + bounds + "\nseeds " + plan.seeds().text();
         return new TuningReport(tuning, effects)
                 .content()
+                .findings(failures)
                 .scenario("The scenario before tuning:", plan.scenario())
                 .page("tune " + plan.scenario().name(), subtitle, command);
     }

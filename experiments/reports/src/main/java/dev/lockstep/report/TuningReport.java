@@ -60,7 +60,9 @@ public final class TuningReport {
     /** Returns the verdict, the best setting and its gain, and why the search ended if it was cut short. */
     @Internal
     public Summary summary() {
-        Summary summary = new Summary().verdict(banner());
+        Summary summary = new Summary();
+        rejectedFailures().ifPresent(summary::verdict);
+        summary.verdict(banner());
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             summary.verdict(new Verdict(Tone.WARNING, ending()));
         }
@@ -78,6 +80,7 @@ public final class TuningReport {
         Report report = new Report(Report.RESULT, EffectsReport.HEADING)
                 .banner(banner())
                 .section("Search");
+        rejectedFailures().ifPresent(report::banner);
         Estimate start = tuning.start();
         if (start != null) {
             report.pageOnly(() -> chart(start));
@@ -99,7 +102,8 @@ public final class TuningReport {
     }
 
     private String setting() {
-        return "setting --set " + String.join(" --set ", tuning.setting().assignments());
+        String separator = tuning.plan().isCommandLine() ? " --set " : " ";
+        return "setting" + separator + String.join(separator, tuning.setting().assignments());
     }
 
     /** Returns the report as the fields of a JSON object. */
@@ -259,12 +263,15 @@ public final class TuningReport {
             outcome = "a setting was found, but these seeds cannot confirm its gain";
             tone = Tone.WARNING;
         }
-        return tuning.failures().isEmpty()
-                ? new Verdict(tone, outcome)
-                : new Verdict(
-                        Tone.WARNING,
-                        outcome + "; other settings are infeasible, because a check failed in "
-                                + ReportNumbers.counted(tuning.failures().size(), "run"));
+        return new Verdict(tone, outcome);
+    }
+
+    /** Returns the verdict on failures that only rejected settings had. They may reveal a bug that the result shares. */
+    Optional<Verdict> rejectedFailures() {
+        return tuning.held() && !tuning.failures().isEmpty()
+                ? Optional.of(Verdicts.failed(
+                        "in " + ReportNumbers.counted(tuning.failures().size(), "run") + " of rejected settings"))
+                : Optional.empty();
     }
 
     private Chart chart(Estimate start) {

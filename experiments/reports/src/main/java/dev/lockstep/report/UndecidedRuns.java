@@ -67,6 +67,12 @@ public final class UndecidedRuns implements SweepSink {
         return own.findings(UndecidedText.first(lines())).with(command).results(notes.lines());
     }
 
+    /** Returns the outcomes of all runs so far. */
+    @Internal
+    public CheckSummary checks() {
+        return checks;
+    }
+
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
         notes.lines().forEach(out::println);

@@ -103,7 +103,7 @@ final class SweepSession {
         if (shrink && !session.isInterrupted()) {
             collector.firstCapsule().ifPresent(capsule -> ShrinkSession.afterFailure(session, capsule));
         }
-        return exitCode(result);
+        return exitCode(output.forExitCode(result));
     }
 
     private int exitCode(SweepResult result) {

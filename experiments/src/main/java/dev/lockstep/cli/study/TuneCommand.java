@@ -10,33 +10,24 @@ import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
-import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryStore;
-import dev.lockstep.report.TuningPage;
-import dev.lockstep.report.TuningReport;
+import dev.lockstep.report.TuningOutput;
 import dev.lockstep.report.UndecidedRuns;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.tuning.Parameter;
-import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Setting;
 import dev.lockstep.tuning.Strategy;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -86,21 +77,21 @@ public final class TuneCommand extends Subcommand {
     @Option(
             names = "--gain",
             paramLabel = "FRACTION",
-            defaultValue = "5%",
+            defaultValue = TuningPlan.DEFAULT_GAIN_PERCENT + "%",
             description = "Minimum improvement for a step to be accepted. Default: 5%%.")
     private String gain = "";
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
-            defaultValue = "5m",
+            defaultValue = TuningPlan.DEFAULT_BUDGET_MINUTES + "m",
             description = "Wall-clock time limit of the search. Default: ${DEFAULT-VALUE}.")
     private String budget = "";
 
     @Option(
             names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
-            defaultValue = "1..5",
+            defaultValue = "1.." + TuningPlan.DEFAULT_SEEDS,
             description = "Seeds per configuration, at least two. Default: ${DEFAULT-VALUE}.")
     private String seeds = "";
 
@@ -138,8 +129,7 @@ public final class TuneCommand extends Subcommand {
             plan.requireSamples(samples);
         }
         int runsAtOnce = workers.count();
-        session.status("tune   scenario " + plan.scenario().name() + "   seeds "
-                + plan.seeds().text());
+        session.status(TuningOutput.heading(plan));
         session.studies(List.of(plan.scenario()));
         Setting known = known(plan, source);
         UndecidedRuns undecided =
@@ -179,90 +169,33 @@ public final class TuneCommand extends Subcommand {
     }
 
     private TuningPlan plan(Scenario changed, ScenarioTree source) {
-        List<String> parameters = over.isEmpty() ? defaultParameters(changed) : over;
         return new TuningPlan(
                 changed,
                 goal.of(changed),
                 bounds,
-                parameters.stream().map(text -> Parameter.parse(text, source)).toList(),
+                TuningPlan.parseParameters(over, changed.protocol(), source, true),
                 Seeds.parse(seeds),
                 OptionValues.fraction("--gain", gain),
                 OptionValues.duration("--budget", budget));
     }
 
-    private static List<String> defaultParameters(Scenario scenario) {
-        return Protocols.named(scenario.protocol()).tunables().stream()
-                .map(tunable -> "options." + tunable.option() + "=" + tunable.values())
-                .toList();
-    }
-
     private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
-        ParameterEffects effects = tuner.effects();
-        TuningReport text = new TuningReport(tuning, effects);
-        List<String> failures = failureLines(tuning, tuner.failedSettings());
+        TuningOutput output = new TuningOutput(tuning, tuner, undecided, Path.of(""), Failures::replayLines);
         if (session.isJson()) {
-            Map<String, Object> object = new LinkedHashMap<>(text.toJson());
-            object.put("runs", tuner.runs());
-            undecided.putInto(object);
-            session.printJson(object);
-            failures.forEach(session.messages()::println);
-            printFailedVerdict(tuning, session.messages());
+            session.printJson(output.toJson());
+            output.printFailures(session.messages());
         } else {
-            session.printText(undecided.summary(text.summary().findings(failures)), out -> {
-                text.print(out);
-                out.println("runs in total, including any probes, sample and validation: " + tuner.runs());
-                undecided.print(out);
-                printFailedVerdict(tuning, out);
-            });
+            session.printText(output.summary(), output::print);
         }
-
-        session.writeReport(command -> undecided.on(TuningPage.of(tuning, effects, command)));
-
+        session.writeReport(output::page);
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             return ExitCode.INTERRUPTED;
         }
-        if (tuning.ending() == Tuning.Ending.BUDGET && tuning.start() == null) {
-            throw new InvalidInputException(
-                    "--budget " + DurationText.format(tuning.plan().budget())
-                            + " ended before the unchanged scenario was evaluated, so nothing was tuned");
-        }
+        output.requireStarted();
         if (!tuning.held()) {
             return ExitCode.ofFailure(
                     tuning.failures().stream().map(Capsule::violation).toList(), session);
         }
         return tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
-    }
-
-    private static void printFailedVerdict(Tuning tuning, PrintStream out) {
-        if (!tuning.held()) {
-            out.println("A CHECK FAILED in " + tuning.failures().size() + " runs");
-        }
-    }
-
-    /** Describes the failures of the scenario and the result, and the first of each other setting. Writes one capsule per setting. */
-    private static List<String> failureLines(Tuning tuning, List<Setting> settings) {
-        List<String> lines = new ArrayList<>();
-        List<String> infeasible = new ArrayList<>();
-        Set<Setting> seen = new HashSet<>();
-        for (int i = 0; i < settings.size(); i++) {
-            Setting setting = settings.get(i);
-            Capsule capsule = tuning.failures().get(i);
-            String failure =
-                    "seed " + capsule.seed() + ": " + capsule.violation().text();
-            String changes = String.join(" ", setting.assignments());
-            boolean isFirst = seen.add(setting);
-            if (changes.isEmpty() || setting.equals(tuning.setting())) {
-                lines.addAll(changes.isEmpty() ? List.of(failure) : List.of(failure, "  with " + changes));
-                if (isFirst) {
-                    lines.addAll(Failures.replayLines(
-                            changes.isEmpty() ? capsule.write(Path.of("")) : capsule.write(Path.of(""), "result")));
-                }
-            } else if (isFirst) {
-                Path file = capsule.write(Path.of(""), "setting-" + seen.size());
-                infeasible.addAll(List.of("infeasible   " + changes, "  " + failure, "  capsule " + file));
-            }
-        }
-        lines.addAll(infeasible);
-        return lines;
     }
 }

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BottleneckAnalysis implements SweepSink {
 
+    public static final int DEFAULT_SEEDS = 5;
+
     private static final String ORIGINAL = "original";
     /**
      * The minimum relative gain that counts as an effect. With common random numbers, a negligible difference can be

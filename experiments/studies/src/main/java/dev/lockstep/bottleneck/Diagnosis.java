@@ -74,6 +74,12 @@ public record Diagnosis(
         return limiting().filter(one -> one.proposal().isWhatIf()).findFirst();
     }
 
+    /** Returns whether a limit was found, or every proposal was ruled out. */
+    public boolean isConclusive() {
+        return limit().isPresent()
+                || (!tried.isEmpty() && tried.stream().noneMatch(one -> one.effect() == Effect.NOT_COMPARED));
+    }
+
     private Stream<Tried> limiting() {
         return tried.stream().filter(one -> one.effect() == Effect.HELPED && one.meanGain() >= LIMITING);
     }

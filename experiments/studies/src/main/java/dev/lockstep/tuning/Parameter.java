@@ -13,6 +13,7 @@ import dev.lockstep.sweep.Redaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scenario field that the search may change.
@@ -36,13 +37,25 @@ public record Parameter(String path, String start, String values) {
     /** Like {@link #parse(String, Scenario)}, for an unbound scenario that may refer to a preset. */
     @Internal
     public static Parameter parse(String text, ScenarioTree tree) {
+        return parse(text, tree, true);
+    }
+
+    static Parameter parse(String text, ScenarioTree tree, boolean isCommandLine) {
+        try {
+            return read(text, tree, isCommandLine);
+        } catch (Rejection e) {
+            throw new InvalidInputException((isCommandLine ? "--over " : "over ") + e.getMessage(), e);
+        }
+    }
+
+    private static Parameter read(String text, ScenarioTree tree, boolean isCommandLine) {
         int equals = text.indexOf('=');
         if (equals < 1 || text.substring(equals + 1).isBlank()) {
             throw refused(text, "must have the form path=low..high or path=value,value, such as nodes=3..9");
         }
         String path = text.substring(0, equals).trim();
         String values = text.substring(equals + 1).trim();
-        JsonNode start = find(text, new Parameter(path, "", values), tree);
+        JsonNode start = find(text, new Parameter(path, "", values), tree, isCommandLine);
         Parameter parameter = new Parameter(path, start.isValueNode() ? start.asText() : start.toString(), values);
         parameter.requireUsable(text, start, tree);
         return parameter.normalized().redacted();
@@ -125,7 +138,7 @@ public record Parameter(String path, String start, String values) {
     }
 
     /** Returns the current value of the field, taking defaults into account. */
-    private static JsonNode find(String text, Parameter parameter, ScenarioTree tree) {
+    private static JsonNode find(String text, Parameter parameter, ScenarioTree tree, boolean isCommandLine) {
         List<JsonNode> notations = tree.valueOf(parameter.path());
         if (!notations.isEmpty()) {
             return notations.stream()
@@ -137,12 +150,11 @@ public record Parameter(String path, String start, String values) {
         try {
             tree.with(List.of(parameter.path() + "=" + sample)).bind();
         } catch (InvalidInputException e) {
-            throw new InvalidInputException("--over " + text + ": " + e.getMessage(), e);
+            throw new Rejection(text + ": " + e.getMessage(), e);
         }
-        throw refused(
-                text,
-                "must be preceded by --set " + parameter.path()
-                        + "=..., because the scenario has no initial value for it");
+        String assignment =
+                isCommandLine ? "--set " + parameter.path() + "=..." : "vary(\"" + parameter.path() + "\", value)";
+        throw refused(text, "must be preceded by " + assignment + ", because the scenario has no initial value for it");
     }
 
     private boolean hasNotationOf(String value) {
@@ -152,7 +164,16 @@ public record Parameter(String path, String start, String values) {
                 : domain.samples().contains(value);
     }
 
-    private static InvalidInputException refused(String text, String rule) {
-        return new InvalidInputException("--over " + text + " " + rule);
+    private static Rejection refused(String text, String rule) {
+        return new Rejection(text + " " + rule, null);
+    }
+
+    /** An error whose message still lacks the name of the option or method. */
+    private static final class Rejection extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Rejection(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
     }
 }

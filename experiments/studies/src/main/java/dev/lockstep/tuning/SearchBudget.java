@@ -79,14 +79,14 @@ final class SearchBudget {
         stopRunsIfOver();
     }
 
-    /** Returns whether {@link #interrupt} has been called. */
+    /** Returns whether {@link #interrupt} has been called, or the calling thread is interrupted. */
     synchronized boolean isInterrupted() {
-        return isInterrupted;
+        return isInterrupted || Thread.currentThread().isInterrupted();
     }
 
     /** Returns whether the search must not start any more runs. */
     synchronized boolean isOver() {
-        return isInterrupted || (hasDeadline && nanoTime.getAsLong() - deadlineNanos >= 0);
+        return isInterrupted() || (hasDeadline && nanoTime.getAsLong() - deadlineNanos >= 0);
     }
 
     /** Returns whether this fraction of the time has passed. */

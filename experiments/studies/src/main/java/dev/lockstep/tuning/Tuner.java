@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
@@ -157,12 +158,12 @@ public final class Tuner {
         return new Tuning(
                 plan,
                 search.start().value(),
-                List.copyOf(search.start().violated().keySet()),
+                crossed(search.start()),
                 search.steps(),
                 search.setting(),
                 value(best),
                 hasFound ? plan.goal().gain(search.start(), best) : null,
-                List.copyOf(best.violated().keySet()),
+                crossed(best),
                 verification,
                 ending,
                 evaluator.failures(),
@@ -188,7 +189,14 @@ public final class Tuner {
                 value(found),
                 plan.goal().gain(start, found),
                 isComparable ? plan.goal().difference(start, found) : null,
-                List.copyOf(found.violated().keySet()));
+                crossed(found));
+    }
+
+    /** Returns the bounds that a setting violates. A capacity of 0 means that no rate meets them together. */
+    private List<String> crossed(Evaluation evaluation) {
+        return plan.goal().measure() == null && evaluation.values().contains(0.0)
+                ? SaturationPlan.withSuccess(plan.bounds())
+                : List.copyOf(evaluation.violated().keySet());
     }
 
     private Tuning.Ending earlyEnding() {

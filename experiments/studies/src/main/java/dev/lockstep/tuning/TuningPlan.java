@@ -4,7 +4,9 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.Set;
  * @param seeds the seeds with which each setting runs; at least two
  * @param leastGain the minimum relative gain of an accepted step
  * @param budget the wall-clock time limit of the search, excluding the final validation
+ * @param isCommandLine whether messages name options instead of Java methods
  */
 public record TuningPlan(
         Scenario scenario,
@@ -30,7 +33,12 @@ public record TuningPlan(
         List<Parameter> parameters,
         Seeds seeds,
         double leastGain,
-        Duration budget) {
+        Duration budget,
+        boolean isCommandLine) {
+
+    public static final int DEFAULT_SEEDS = 5;
+    public static final int DEFAULT_GAIN_PERCENT = 5;
+    public static final int DEFAULT_BUDGET_MINUTES = 5;
 
     /** The precision of saturation searches, which is well below the gain of a typical accepted step. */
     private static final double PRECISION = 0.02;
@@ -46,16 +54,19 @@ public record TuningPlan(
     public TuningPlan {
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
-        Thresholds.parse(bounds, MetricRegistry.of(scenario));
+        String dashes = isCommandLine ? "--" : "";
+        Thresholds.parse(dashes + "threshold", bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
-            throw new InvalidInputException("--over is missing, and protocol=" + scenario.protocol()
+            throw new InvalidInputException(dashes + "over is missing, and protocol=" + scenario.protocol()
                     + " declares no tunable options: specify a field and its values, such as"
-                    + " --over workload.closedLoop.outstanding=1..64");
+                    + (isCommandLine
+                            ? " --over workload.closedLoop.outstanding=1..64"
+                            : " over(\"workload.closedLoop.outstanding\", 1, 64)"));
         }
         Set<String> paths = new HashSet<>();
         for (Parameter parameter : parameters) {
             if (!paths.add(parameter.path())) {
-                throw new InvalidInputException("--over " + parameter.path() + " must be given once");
+                throw new InvalidInputException(dashes + "over " + parameter.path() + " must be given once");
             }
         }
         if (goal.measure() == null) {
@@ -63,15 +74,41 @@ public record TuningPlan(
         }
         seeds.requireRoom(1);
         if (seeds.count() < 2) {
-            throw new InvalidInputException("--seeds " + seeds.text()
+            throw new InvalidInputException(dashes + "seeds " + seeds.text()
                     + " must be at least two seeds: a confidence interval requires two pairs of runs");
         }
         if (!(leastGain > 0 && leastGain <= 1)) {
-            throw new InvalidInputException("--gain " + leastGain + " must be above 0 and at most 100%");
+            throw new InvalidInputException(dashes + "gain " + leastGain + " must be above 0 and at most 100%");
         }
         if (budget.isZero() || budget.isNegative()) {
-            throw new InvalidInputException("--budget " + DurationText.format(budget) + " must be above 0, such as 5m");
+            throw new InvalidInputException(
+                    dashes + "budget " + DurationText.format(budget) + " must be above 0, such as 5m");
         }
+    }
+
+    /** Creates a plan for the command line. */
+    public TuningPlan(
+            Scenario scenario,
+            Goal goal,
+            List<String> bounds,
+            List<Parameter> parameters,
+            Seeds seeds,
+            double leastGain,
+            Duration budget) {
+        this(scenario, goal, bounds, parameters, seeds, leastGain, budget, true);
+    }
+
+    /** Parses the given parameters, or the protocol's tunable options if there are none. */
+    public static List<Parameter> parseParameters(
+            List<String> given, String protocol, ScenarioTree source, boolean isCommandLine) {
+        List<String> texts = given.isEmpty()
+                ? Protocols.named(protocol).tunables().stream()
+                        .map(tunable -> "options." + tunable.option() + "=" + tunable.values())
+                        .toList()
+                : given;
+        return texts.stream()
+                .map(text -> Parameter.parse(text, source, isCommandLine))
+                .toList();
     }
 
     /**
@@ -82,8 +119,8 @@ public record TuningPlan(
     public void requireSamples(int settings) {
         int required = SpaceFillingSample.required(parameters.size());
         if (settings != 0 && (settings < required || settings > SpaceFillingSample.MAX_SIZE)) {
-            throw new InvalidInputException("--samples " + settings + " must be 0, or from " + required + " to "
-                    + SpaceFillingSample.MAX_SIZE + " for these parameters");
+            throw new InvalidInputException((isCommandLine ? "--" : "") + "samples " + settings + " must be 0, or from "
+                    + required + " to " + SpaceFillingSample.MAX_SIZE + " for these parameters");
         }
     }
 

@@ -1,0 +1,235 @@
+package dev.lockstep.experiment;
+
+import static dev.lockstep.metric.Metrics.THROUGHPUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.report.Summary;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Workloads;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Diagnosis and tuning from Java. */
+class SearchesTest {
+
+    private static final String BATCH = "options.replication.maxBatchEntries";
+    private static final String NARROW = """
+        {name: narrow, protocol: raft, nodes: 3, clients: 3, duration: 5s,
+         options: {replication: {maxBatchEntries: 2, pipelineEntries: 1}}, network: {topology: {mesh: {delay: 20ms}}},
+         workload: {closedLoop: {outstanding: 10, start: 3s, operations: {readShare: 0}}}}
+        """;
+    private static final Experiment RAFT = Experiment.of(Scenario.fromYaml(NARROW));
+    private static final Experiment ECHO = Experiment.of(Scenario.fromYaml("""
+        {protocol: echo, nodes: 3, clients: 1, duration: 2s, network: {topology: {mesh: {delay: 20ms}}},
+         workload: {closedLoop: {outstanding: 1, start: 0s}}}
+        """)).seeds(1, 2);
+
+    private final PrintStream standardError = System.err;
+    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void captureErrors() {
+        System.setErr(new PrintStream(errors, true, UTF_8));
+    }
+
+    @AfterEach
+    void restoreErrors() {
+        System.setErr(standardError);
+    }
+
+    @Test
+    void tuningEqualsTheCommand() throws IOException {
+        TuningResult result =
+                tuning(RAFT).over(BATCH, List.of(2, 64)).maximize(THROUGHPUT).assertPassed();
+
+        assertThat(Summary.linesOf(result::print))
+                .isEqualTo(command(0, "tune", "--maximize=" + THROUGHPUT.name(), "--over=" + BATCH + "=2,64"));
+        assertThat(result.settings()).hasSize(1).containsEntry(BATCH, "64");
+        assertThat(result.isImproved()).isTrue();
+        assertThat(result.hasConverged()).isTrue();
+        assertThat(result.gain().orElseThrow().mean()).isGreaterThan(1);
+        assertThat(result.before().mean()).isEqualTo(heldOutThroughput(RAFT));
+        assertThat(result.after().mean()).isEqualTo(heldOutThroughput(Experiment.of(result.scenario())));
+    }
+
+    @Test
+    void theDiagnosisEqualsTheCommand() throws IOException {
+        DiagnosisResult result = diagnose(RAFT.seeds(1, 3)).assertPassed();
+        DiagnosisResult.Bottleneck limit = result.bottleneck().orElseThrow();
+
+        assertThat(Summary.linesOf(result::printSummary))
+                .isEqualTo(command(0, "diagnose", "--seeds=1..3", "--summary"));
+        assertThat(result.goal()).isEqualTo(THROUGHPUT);
+        assertThat(limit.name()).isIn("batch size", "window");
+        assertThat(limit.gain().mean()).isGreaterThan(1);
+        assertThat(limit.scenario().options())
+                .isNotEqualTo(Scenario.fromYaml(NARROW).options());
+        assertThat(result.evidence()).containsEntry(limit.name(), limit.evidence());
+        assertThat(result.bestChange()).contains(limit);
+    }
+
+    @Test
+    void aViolationInARejectedSettingLeadsTheOutputAndDoesNotPass() {
+        TuningResult result =
+                tuning(ECHO).over("options.breakAfter", List.of(0, 5)).maximize(THROUGHPUT);
+
+        assertFailsWithCapsule(result);
+        assertThat(result.toString()).endsWith("runs of rejected settings");
+        assertThat(result.settings()).isEmpty();
+        assertThat(result.after()).isEqualTo(result.before());
+        result.report(directory.resolve("tune.html"));
+        assertThat(directory.resolve("tune.html"))
+                .content(UTF_8)
+                .contains("A CHECK FAILED", "answer number 5", "capsule-");
+    }
+
+    @Test
+    void aViolationInARemedyLeadsTheOutputAndDoesNotPass() {
+        DiagnosisResult result = diagnose(ECHO.vary("options.breakAfter", 60));
+
+        assertFailsWithCapsule(result);
+        assertThat(result.evidence()).isNotEmpty();
+    }
+
+    @Test
+    void aBrokenScenarioYieldsNoValues() {
+        Experiment broken = ECHO.vary("options.breakAfter", 5);
+        TuningResult tuned = tuning(broken).over("nodes", 3, 5).maximize(THROUGHPUT);
+
+        assertFailsWithCapsule(tuned);
+        assertThatThrownBy(tuned::before).hasMessageStartingWith("A CHECK FAILED");
+        assertThatThrownBy(tuned::scenario).hasMessageStartingWith("A CHECK FAILED");
+        assertThatThrownBy(diagnose(broken)::bottleneck).hasMessageStartingWith("A CHECK FAILED");
+    }
+
+    @Test
+    void aThresholdThatNothingMeetsFailsForAMetricAndForCapacity() throws IOException {
+        String open = "{openLoop: {rate: 20, start: 3s}}";
+        Setup setup = RAFT.seeds(1, 2).vary("workload", open).setup.copy();
+        setup.thresholds = List.of("latency.p50<1ms");
+        TuningExperiment tuning = TuningExperiment.of(setup).over(BATCH, 2, 3);
+
+        for (TuningResult result : List.of(tuning.maximize(THROUGHPUT), tuning.maximizeCapacity())) {
+            assertThatThrownBy(result::assertPassed)
+                    .hasMessageContainingAll("no setting was found that meets", "latency.p50<1ms");
+            assertThatThrownBy(result::scenario).isInstanceOf(AssertionError.class);
+        }
+        command(
+                1,
+                "tune",
+                "--maximize=saturation",
+                "--seeds=1..2",
+                "--set=workload=" + open,
+                "--threshold=latency.p50<1ms",
+                "--over=" + BATCH + "=2..3");
+    }
+
+    @Test
+    void errorsNameMethodsInsteadOfOptions() {
+        TuningExperiment tuning = tuning(RAFT);
+
+        assertRejected(tuning.gain(5), "gain 5.0 must");
+        assertRejected(tuning.samples(1), "samples 1 must");
+        assertRejected(tuning.budget(Duration.ofNanos(1)), "budget 1ns ended before");
+        assertRejected(tuning.over("nodez", 3, 5), "over nodez=3..5");
+        assertRejected(tuning.over("duration", Duration.ofSeconds(2), Duration.ZERO), "over duration=2s..0s must");
+        assertRejected(tuning(ECHO), "over is missing");
+        assertRejected(tuning(RAFT.seeds(1, 1)), "seeds 1");
+        assertThatThrownBy(tuning::maximizeCapacity).hasMessageContaining("Workloads.openLoop");
+        assertThatThrownBy(() -> tuning(RAFT.vary("nodes", 3, 5))).hasMessageStartingWith("vary with several");
+        assertThatThrownBy(() -> diagnose(RAFT.measure(THROUGHPUT))).hasMessageStartingWith("measure must not");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedSearchThrowsAndLeavesNoWorker(boolean tunes) throws Exception {
+        Experiment endless = RAFT.vary("duration", "10h").vary("workload", Workloads.openLoop(10));
+        Runnable search = tunes ? () -> tuning(endless).maximizeCapacity() : () -> diagnose(endless);
+        Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+        FutureTask<Boolean> keepsFlag = new FutureTask<>(() -> {
+            assertThatThrownBy(search::run).isInstanceOf(CancellationException.class);
+            return Thread.currentThread().isInterrupted();
+        });
+        Thread caller = new Thread(keepsFlag);
+        caller.start();
+        while (caller.isAlive() && !hasWorkerBeyond(earlier)) {
+            Thread.onSpinWait();
+        }
+        caller.interrupt();
+
+        assertThat(keepsFlag.get()).isTrue();
+        assertThat(hasWorkerBeyond(earlier)).isFalse();
+    }
+
+    private static boolean hasWorkerBeyond(Set<Thread> earlier) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(
+                        thread -> !earlier.contains(thread) && thread.getName().endsWith("-worker"));
+    }
+
+    private void assertFailsWithCapsule(StudyResult<?> result) {
+        assertThat(errors.toString(UTF_8)).contains("lockstep: A CHECK FAILED", "capsule-");
+        assertThatThrownBy(result::assertPassed)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("A CHECK FAILED")
+                .hasMessageContainingAll("answer number", "replay ");
+        assertThat(result.toString()).doesNotContain("all checks held");
+        assertThat(result.toString().lines().filter(line -> line.startsWith("capsule  ")))
+                .singleElement()
+                .satisfies(line -> assertThat(Path.of(line.substring("capsule  ".length())))
+                        .exists());
+    }
+
+    private static void assertRejected(TuningExperiment tuning, String message) {
+        assertThatThrownBy(() -> tuning.minimize(THROUGHPUT))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith(message)
+                .hasMessageNotContaining("--");
+    }
+
+    private static double heldOutThroughput(Experiment experiment) {
+        return experiment.seeds(6, 10).run().estimate(THROUGHPUT).mean();
+    }
+
+    private static TuningExperiment tuning(Experiment experiment) {
+        return TuningExperiment.of(experiment.setup);
+    }
+
+    private static DiagnosisResult diagnose(Experiment experiment) {
+        return DiagnosisResult.run(experiment.setup, null, false);
+    }
+
+    /** Returns the output of a command, without its forecast and the option that Java output omits. */
+    private List<String> command(int exitCode, String... words) throws IOException {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.add("--history=none");
+        all.add(Files.writeString(directory.resolve("narrow.yaml"), NARROW).toString());
+        return Summary.linesOf(out -> assertThat(Lockstep.execute(all.toArray(String[]::new), out, System.err))
+                        .isEqualTo(exitCode))
+                .stream()
+                .filter(line -> !line.startsWith("expected "))
+                .map(line -> line.replace("--set ", ""))
+                .toList();
+    }
+}
