@@ -14,7 +14,7 @@ final class CryptographyNote {
             case NONE -> List.of();
             case OMITTED ->
                 List.of("Signatures, MACs and digests are omitted, on real threads and in the compared simulation."
-                        + " --cryptography executes them.");
+                        + " --cryptography executes them. In Java, use withCryptography.");
             case EXECUTED ->
                 List.of("Signatures, MACs and digests were executed with the JDK's algorithms. The simulation charges"
                         + " replicas their modeled costs, which 'lockstep calibrate' measures, and clients nothing.");

@@ -122,17 +122,18 @@ final class RealMetrics {
 
     /** Returns the caveats that apply to the results. */
     List<String> caveats() {
+        List<String> sentences = new ArrayList<>(warnings());
+        addDrift(sentences);
+        return sentences;
+    }
+
+    /** Returns the caveats that limit the comparison. */
+    List<String> warnings() {
         List<String> sentences = new ArrayList<>();
         if (!hasOperations()) {
             sentences.add("There is nothing to compare: in at least one of the two runs, no operation succeeded.");
         }
-        if (isInvalid()) {
-            sentences.add(String.format(
-                    Locale.ROOT,
-                    "The comparison is invalid: other processes were busy, and runnable threads waited %.1f s for"
-                            + " a core. Run it again when the machine is idle.",
-                    runQueueWaitSeconds));
-        }
+        real.whyInvalid().ifPresent(reason -> sentences.add("The comparison is invalid: " + reason));
         if (real.seconds() < virtual.virtualSeconds()
                 || (!virtual.held() && virtual.virtualSeconds() < real.seconds())
                 || virtual.stopped().equals("STOPPED")) {
@@ -146,7 +147,6 @@ final class RealMetrics {
         sentences.addAll(RealWindow.sentences(real, virtual));
         sentences.addAll(CryptographyNote.of(real));
         addCompiler(sentences);
-        addDrift(sentences);
         return sentences;
     }
 
@@ -203,12 +203,12 @@ final class RealMetrics {
         if (compiler != null && all != null && compiler > MAX_JIT_FRACTION * all) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "JIT compilation took %.0f %% of the CPU time during the measurement. Use a longer run or --warm-up for steady-state results.",
+                    "JIT compilation took %.0f %% of the CPU time during the measurement. Use a longer run or warm-up for steady-state results.",
                     100 * compiler / all));
         }
     }
 
-    private void addMachine(List<String> sentences) {
+    void addMachine(List<String> sentences) {
         if (use == null) {
             return;
         }

@@ -27,6 +27,9 @@ public final class RealReport {
     static final String NOT_REPRODUCIBLE =
             "Runs on real threads are not reproducible: the seed fixes random choices, but not thread scheduling.";
 
+    static final Verdict INVALID =
+            new Verdict(Tone.WARNING, "other processes interfered, so the timings are not valid");
+
     private static final List<String> SUMMARY = List.of(
             "operationsPerSecond",
             "latencyP50Millis",
@@ -129,7 +132,7 @@ public final class RealReport {
                 .verdict(verdict(comparison));
     }
 
-    private static List<String> findings(Comparison comparison) {
+    static List<String> findings(Comparison comparison) {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
         List<String> findings = new ArrayList<>();
@@ -157,8 +160,7 @@ public final class RealReport {
 
     private static void addInterference(Report report, Comparison comparison) {
         if (new RealMetrics(comparison).isInvalid()) {
-            report.highlights(() ->
-                    List.of(new Verdict(Tone.WARNING, "other processes interfered, so the timings are not valid")));
+            report.highlights(() -> List.of(INVALID));
         }
     }
 

@@ -231,6 +231,13 @@ final class Report {
         text.forEach(out::println);
     }
 
+    /** Returns the blocks of all sections, for use as one section of another report. */
+    List<Block> blocks() {
+        List<Block> blocks = top();
+        sections.values().forEach(content -> content.forEach(part -> blocks.addAll(part.get())));
+        return blocks;
+    }
+
     private List<Block> top() {
         List<Block> blocks = new ArrayList<>(opening);
         highlights.forEach(part -> blocks.addAll(part.get()));

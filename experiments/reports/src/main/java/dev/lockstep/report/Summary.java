@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 @Internal
 public final class Summary {
 
-    private static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+    static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
     private static final List<Tone> WORST_FIRST = List.of(Tone.BAD, Tone.WARNING, Tone.PLAIN, Tone.GOOD);
 
     private final List<Verdict> verdicts = new ArrayList<>();

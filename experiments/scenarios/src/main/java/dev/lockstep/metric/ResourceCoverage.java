@@ -86,8 +86,9 @@ public record ResourceCoverage(
         }
         return switch (figure) {
             case SOCKETS, RECEIVED, CONNECTIONS, OPERATION_SOCKETS ->
-                hasSockets ? null : name + " requires 'lockstep real --transport tcp'";
-            case FSYNCS, OPERATION_FSYNCS -> hasFiles ? null : name + " requires 'lockstep real --storage DIR'";
+                hasSockets ? null : name + " requires 'lockstep real --transport tcp', or RealThreads.withTcp in Java";
+            case FSYNCS, OPERATION_FSYNCS ->
+                hasFiles ? null : name + " requires 'lockstep real --storage DIR', or RealThreads.withFiles in Java";
             default -> null;
         };
     }

@@ -144,7 +144,7 @@ public final class ResourceMetrics {
     public static String measuredElsewhere(String name) {
         return name + " is measured only by 'lockstep real'"
                 + (name.startsWith(ResourceValues.PREFIX) ? "" : " with protocol server and without --in-process")
-                + ", by a suite's case with 'real: true', and by RealRun in Java";
+                + ", by a suite's case with 'real: true', and by runOnThreads and RealRun in Java";
     }
 
     /**

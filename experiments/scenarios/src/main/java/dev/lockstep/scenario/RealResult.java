@@ -19,6 +19,8 @@ import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.results.RunResultBuilder;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -383,7 +385,7 @@ public record RealResult(
 
     /**
      * Returns the overall verdict of {@link #checks}. It is {@code PASSED} only if at least one check passed, and none
-     * failed or is undecided.
+     * failed or is undecided. Whether the metrics can be relied on is a separate question: see {@link #whyInvalid}.
      */
     public CheckStatus status() {
         return CheckStatus.of(checks);
@@ -395,6 +397,18 @@ public record RealResult(
      */
     public boolean held() {
         return status() != CheckStatus.FAILED;
+    }
+
+    /**
+     * Returns how other processes distorted the metrics, or empty if no interference was detected. Only Linux reveals it.
+     */
+    public Optional<String> whyInvalid() {
+        return Optional.ofNullable(resources)
+                .map(ResourceUse::contendedNanos)
+                .map(nanos -> String.format(
+                        Locale.ROOT,
+                        "other processes were busy, and runnable threads waited %.1f s for a core. Run it again when the machine is idle.",
+                        nanos / 1e9));
     }
 
     /** Returns whether no enabled check is undecided. */

@@ -20,6 +20,15 @@ import java.util.function.Supplier;
  *
  * <p>Checks process the events on a separate thread, and a violation is reported when the run ends. An instance can be
  * executed once.
+ *
+ * <pre>{@code
+ * RealResult result = new RealRun(scenario, 1, Threads.perReplica(), Duration.ofSeconds(5)).execute();
+ * if (result.status() == CheckStatus.PASSED && result.whyInvalid().isEmpty()) {
+ *     System.out.println(Metrics.value(result, Metrics.ALLOCATION_PER_OPERATION));
+ * }
+ * }</pre>
+ *
+ * <p>For benchmarks, prefer {@code Experiment.runOnThreads}: it also warms up the JVM, runs alone, and compares with a simulation.
  */
 public final class RealRun {
 
@@ -135,11 +144,27 @@ public final class RealRun {
 
     /**
      * Runs until the scenario's duration has elapsed or {@link #stop} is called, and completes the checks. All threads
-     * of the run have terminated when this method returns.
+     * of the run have terminated when this method returns. An interrupt stops the run too. If the measurement is
+     * {@linkplain RealResult#whyInvalid invalid}, a warning is printed on standard error.
      *
      * @throws RunFailedException if a model or the host threw an exception
      */
+    public RealResult execute() {
+        return execute(ProgressListener.NONE);
+    }
+
+    /** Like {@link #execute()}, and reports the progress. */
     public RealResult execute(ProgressListener progress) {
-        return engine.execute(progress);
+        RealResult result = executeQuietly(progress);
+        result.whyInvalid()
+                .ifPresent(reason -> System.err.println(
+                        "lockstep: the measurement of " + result.scenario() + " is invalid: " + reason));
+        return result;
+    }
+
+    /** Executes the run without the warning, for a caller that reports interference itself. */
+    @Internal
+    public RealResult executeQuietly(ProgressListener progress) {
+        return RealTimeLock.shared(engine::stop, () -> engine.execute(progress));
     }
 }

@@ -91,7 +91,7 @@ public final class WarmUp {
 
     /** Runs the warm-up, and blocks until it ends. */
     public Outcome execute(ProgressListener progress) {
-        RealResult result = run.execute((nowNanos, endNanos, events) -> {
+        RealResult result = run.executeQuietly((nowNanos, endNanos, events) -> {
             isCalm = compilers.isSettled(nowNanos) && nowNanos >= loadedNanos;
             if (isCalm || nowNanos >= longestNanos) {
                 run.stop();

@@ -12,7 +12,6 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
-import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
@@ -29,9 +28,9 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunFailedException;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
+import dev.lockstep.sweep.RealProcedure;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.IOException;
@@ -40,7 +39,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,7 +59,7 @@ final class RealSession {
     private final boolean hasProcesses;
 
     private final Thresholds bounds;
-    private final Duration unmeasured;
+    private final RealProcedure procedure;
     private final Instruments instruments;
     private final Optional<String> whyUnprobed;
 
@@ -113,28 +111,17 @@ final class RealSession {
         seed = options.seed.value();
         hasProcesses = processes != null;
 
-        unmeasured = options.times.unmeasured(onThreads);
+        Duration unmeasured = options.times.unmeasured(onThreads);
         Instruments requested = options.watch.instruments();
         bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads));
         whyUnprobed = HeapProbing.whyOmitted(onThreads, hasProcesses, bounds.metrics())
                 .filter(reason -> requested.isSampled() && requested.probesHeap());
         instruments = whyUnprobed.isPresent() ? requested.probingHeap(false) : requested;
-        bounds.requireCovered(new ResourceCoverage(
-                hasProcesses ? onThreads.cluster().replicas() : 0,
-                onThreads.duration().minus(unmeasured),
-                instruments,
-                hasProcesses || options.machinery.hasSockets(),
-                options.machinery.hasFiles()));
+        procedure = new RealProcedure(onThreads, processes, unmeasured, instruments);
+        bounds.requireCovered(procedure.coverage(options.machinery.hasSockets(), options.machinery.hasFiles()));
         session.claimOutput(options.out);
         try {
-            run = processes != null
-                    ? RealRun.onProcesses(onThreads, seed, processes, unmeasured, instruments.probesHeap())
-                    : new RealRun(
-                            onThreads,
-                            seed,
-                            options.machinery.forRun(onThreads, seed, session.err()),
-                            unmeasured,
-                            instruments);
+            run = procedure.prepare(seed, () -> options.machinery.forRun(onThreads, seed, session.err()));
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
@@ -161,30 +148,14 @@ final class RealSession {
         whyUnprobed.ifPresent(reason -> session.messages()
                 .println("note: the leak check is off, because " + reason + "; --threshold '"
                         + ResourceValues.HEAP_TREND + "<=0' requests it"));
-        if (onThreads.machines() != null) {
-            session.messages()
-                    .println(
-                            "note: machines share cores and disks only in the simulation; on real threads, all replicas"
-                                    + " use this computer's cores, and each has its own disk");
-        }
-        if (hasProcesses) {
-            session.messages()
-                    .println(
-                            "note: the clock starts once the servers serve. Only the simulation uses "
-                                    + String.join(", ", Processes.SIMULATION_ONLY)
-                                    + " and the options preemption, socketBufferBytes, shortTransfers, spinLimit and durableNewFiles");
-        } else if (Runner.dependsOnJdk(simulated)) {
-            session.messages()
-                    .println(
-                            "note: the library's own threads stay simulated, so this does not measure the library as it runs in production");
-        }
+        procedure.notes().forEach(session.messages()::println);
         Comparison comparison = compare(metrics);
         if (comparison == null) {
             return ExitCode.INTERRUPTED;
         }
         Map<String, String> parameters = RunArtifacts.parameters(options.changes.assignments());
         recorder.add(
-                withoutLeakCheck(comparable(comparison.real())),
+                RealProcedure.toSimulate(simulated, comparison.real()),
                 parameters,
                 comparison.virtual().result());
         recorder.add(onThreads, parameters, comparison.real());
@@ -228,7 +199,7 @@ final class RealSession {
             }
             RealResult real = execute(Objects.requireNonNull(run), metrics);
             run = null;
-            return new Comparison(real, simulate(withoutLeakCheck(comparable(real))));
+            return new Comparison(real, simulate(RealProcedure.toSimulate(simulated, real)));
         } catch (RunFailedException e) {
             throw explained(e);
         } catch (UnsupportedGuestException e) {
@@ -245,36 +216,26 @@ final class RealSession {
         return real.cryptography().comparable(simulated);
     }
 
-    /** The real heap decides the leak check; a simulation of the same length would be too short. */
-    private static Scenario withoutLeakCheck(Scenario scenario) {
-        return scenario.checks().checksLeaks()
-                ? scenario.toBuilder()
-                        .checks(scenario.checks().withLeaks(false))
-                        .unvalidated()
-                : scenario;
-    }
-
     private Prediction simulate(Scenario scenario) {
         long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return Prediction.of(
                     scenario,
                     seed,
-                    unmeasured,
+                    procedure.unmeasured(),
                     progress,
                     () -> session.isInterrupted() && System.nanoTime() - startNanos > INTERRUPTED_SIMULATION.toNanos());
         }
     }
 
     private void warmUp(WarmUp pendingWarmUp) {
-        WarmUp.Outcome outcome;
+        String outcome;
         try (ProgressDisplay progress = ProgressDisplay.ofWarmUp(session)) {
-            outcome = pendingWarmUp.execute(progress);
+            outcome = RealProcedure.warmUp(pendingWarmUp, progress);
         }
         // collect the warm-up's garbage, so that it does not inflate the run's first pauses
         HeapUse.collected();
-        String end = outcome.isCalm() ? "until JIT compilation settled" : "but JIT compilation has not settled";
-        session.status(String.format(Locale.ROOT, "warmed up for %.1f s, %s", outcome.seconds(), end));
+        session.status(outcome);
     }
 
     private RealResult execute(RealRun run, @Nullable MetricsServer metrics) {
@@ -301,7 +262,7 @@ final class RealSession {
                     }
                 });
             }
-            RealResult result = run.execute(isLive ? ProgressListener.NONE : progress);
+            RealResult result = run.executeQuietly(isLive ? ProgressListener.NONE : progress);
             if (metrics != null) {
                 metrics.freeze();
             }

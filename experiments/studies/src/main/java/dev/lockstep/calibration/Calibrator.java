@@ -189,7 +189,7 @@ public final class Calibrator {
                 node -> probes.computeIfAbsent(node, first -> new NodeProbe(node < base.nodes() ? cpuClock : null)));
         RealRun run = new RealRun(
                 loaded(clients, valueSize, settling.plus(stageTime)), SEED, machinery.get(), settling, instruments);
-        RealResult result = run.execute(stopping(run::stop));
+        RealResult result = run.executeQuietly(stopping(run::stop));
         if (isStopped) {
             throw new CancellationException("interrupted");
         }

@@ -46,7 +46,7 @@ final class RealExperiment {
         Duration start = plan.schedule().unit();
         ScenarioBuilder loaded = trial.scenario("real").workload(plan.load().startingAt(start));
         RealResult checked = prepare(loaded.duration(start.plus(CHECKED)).build(), trial, start)
-                .execute(ProgressListener.NONE);
+                .executeQuietly(ProgressListener.NONE);
         if (checked.held()) {
             Duration measureFrom = start.plus(WARM_UP);
             measure(
@@ -74,7 +74,7 @@ final class RealExperiment {
     private static void measure(Scenario scenario, Trial trial, Duration measureFrom) {
         long heapBefore = HeapUse.collected();
         RealRun run = prepare(scenario, trial, measureFrom);
-        RealResult result = run.execute(ProgressListener.NONE);
+        RealResult result = run.executeQuietly(ProgressListener.NONE);
         long heapBytes = HeapUse.collected() - heapBefore;
         Reference.reachabilityFence(run);
 

@@ -7,6 +7,7 @@ import dev.lockstep.random.Mix;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealTimeLock;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scorecard.ScorecardResult.Failure;
 import dev.lockstep.sweep.SweepRun;
@@ -72,7 +73,7 @@ public final class ScorecardExecution {
         }
         for (Contender contender : plan.isReal() ? plan.contenders() : List.<Contender>of()) {
             Trial trial = new Trial(contender, plan.seeds().at(0));
-            checks = checks.plus(RealExperiment.run(plan, trial));
+            checks = checks.plus(RealTimeLock.exclusively(() -> {}, () -> RealExperiment.run(plan, trial)));
             add(trial);
             progress.reached(++done, total, events);
         }

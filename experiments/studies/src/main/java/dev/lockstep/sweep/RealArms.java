@@ -7,7 +7,6 @@ import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
@@ -15,7 +14,6 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +41,7 @@ public final class RealArms implements RunExecutor {
 
     /** Returns what the run of a scenario can measure. */
     public static ResourceCoverage coverage(Scenario scenario, boolean probesHeap) {
-        return new ResourceCoverage(
-                hasProcesses(scenario) ? scenario.cluster().replicas() : 0,
-                scenario.duration().minus(WarmUp.unmeasured(scenario)),
-                instruments(probesHeap),
-                hasProcesses(scenario),
-                false);
+        return procedure(scenario, probesHeap).coverage(false, false);
     }
 
     /** Returns whether the run of a scenario has a leak check, given the metrics of its thresholds. */
@@ -78,7 +71,7 @@ public final class RealArms implements RunExecutor {
         // the garbage of earlier runs would inflate the first pauses
         HeapUse.collected();
         RealRun run = prepare(scenario, seed, probed.get(cell.index()));
-        RealResult result = stoppable(run::stop, () -> run.execute(ProgressListener.NONE));
+        RealResult result = stoppable(run::stop, () -> run.executeQuietly(ProgressListener.NONE));
         results.put(index, result);
         return new SweepRun(index, cell, result.asRunResult(), scenario.faults(), null, worker);
     }
@@ -114,15 +107,15 @@ public final class RealArms implements RunExecutor {
     }
 
     private static RealRun prepare(Scenario scenario, long seed, boolean probesHeap) {
-        Duration unmeasured = WarmUp.unmeasured(scenario);
-        return hasProcesses(scenario)
-                ? RealRun.onProcesses(scenario, seed, Processes.defaults(), unmeasured, probesHeap)
-                : new RealRun(
-                        scenario, seed, Machinery.inMemory(Threads.perReplica()), unmeasured, instruments(probesHeap));
+        return procedure(scenario, probesHeap).prepare(seed, () -> Machinery.inMemory(Threads.perReplica()));
     }
 
-    private static Instruments instruments(boolean probesHeap) {
-        return new Instruments(true, null).probingHeap(probesHeap);
+    private static RealProcedure procedure(Scenario scenario, boolean probesHeap) {
+        return new RealProcedure(
+                scenario,
+                hasProcesses(scenario) ? Processes.defaults() : null,
+                WarmUp.unmeasured(scenario),
+                RealProcedure.sampling(probesHeap));
     }
 
     private static boolean hasProcesses(Scenario scenario) {

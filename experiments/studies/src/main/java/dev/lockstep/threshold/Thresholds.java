@@ -184,12 +184,18 @@ public final class Thresholds {
      */
     @Internal
     public Thresholds requireCovered(ResourceCoverage coverage) {
+        return requireCovered(OPTION, coverage);
+    }
+
+    /** Like {@link #requireCovered(ResourceCoverage)}, but error messages name {@code option}. */
+    @Internal
+    public Thresholds requireCovered(String option, ResourceCoverage coverage) {
         for (Threshold threshold : thresholds) {
             Duration window = Duration.ofNanos(
                     threshold.window().map(WindowRule::lengthNanos).orElse(0L));
             Optional<String> problem = coverage.whyUnmeasured(threshold.metric(), window);
             if (problem.isPresent()) {
-                throw new InvalidInputException(OPTION + " " + threshold.text() + ": the metric " + problem.get());
+                throw new InvalidInputException(option + " " + threshold.text() + ": the metric " + problem.get());
             }
         }
         return this;

@@ -228,6 +228,7 @@ public final class RealTimeRun {
             throw new RunFailedException(
                     components.scenario().name(), components.seed(), host.nowNanos(), checkedEvents(), e);
         }
+        stopIfInterrupted();
         if (isStopped) {
             checks.stoppedEarly();
         }
@@ -311,8 +312,15 @@ public final class RealTimeRun {
             // observers receive events a little late
             windows.advanceTo(at.nowNanos() - PROGRESS_EVERY_NANOS);
             progress.reached(at.nowNanos(), endNanos, checkedEvents());
+            stopIfInterrupted();
             reportProgress(progress, at.nowNanos() + PROGRESS_EVERY_NANOS, endNanos);
         });
+    }
+
+    private void stopIfInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            stop();
+        }
     }
 
     private long checkedEvents() {

@@ -1,0 +1,197 @@
+package dev.lockstep.experiment;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.HeapProbing;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ResourceCoverage;
+import dev.lockstep.realtime.Disks;
+import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Prediction;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WarmUp;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.RealCell;
+import dev.lockstep.sweep.RealProcedure;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.threshold.WindowWatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Measures one cell on real threads, and simulates it. */
+final class RealCellRunner {
+
+    private static final String THRESHOLD = "threshold";
+
+    private final Cell cell;
+    private final Scenario scenario;
+    private final Seeds seeds;
+    private final RealThreads options;
+    private final Thresholds thresholds;
+    private final RealProcedure procedure;
+    private final List<String> notes = new ArrayList<>();
+    private final List<RealResult> results = new ArrayList<>();
+
+    private RealCellRunner(Cell cell, Seeds seeds, Setup setup, RealThreads options) {
+        this.cell = cell;
+        this.scenario = cell.scenario();
+        this.seeds = seeds;
+        this.options = options;
+        thresholds = Thresholds.parse(THRESHOLD, setup.thresholds, MetricRegistry.ofReal(scenario));
+        Optional<String> whyUnprobed = HeapProbing.whyOmitted(
+                scenario,
+                false,
+                Stream.concat(thresholds.metrics().stream(), setup.metrics.stream())
+                        .toList());
+        procedure = new RealProcedure(
+                scenario,
+                null,
+                Objects.requireNonNullElse(options.warmUp, WarmUp.unmeasured(scenario)),
+                RealProcedure.sampling(whyUnprobed.isEmpty()));
+        whyUnprobed.ifPresent(reason -> notes.add("note: the leak check is off, because " + reason));
+        notes.addAll(procedure.notes());
+    }
+
+    /** Validates a cell without running it. */
+    static RealCellRunner prepare(Cell cell, Seeds seeds, Setup setup, RealThreads options) {
+        try {
+            RealCellRunner runner = new RealCellRunner(cell, seeds, setup, options);
+            runner.requireSupported();
+            runner.requireMeasurable(setup.metrics);
+            if (options.directory != null) {
+                delete(newDirectory(options.directory));
+            }
+            return runner;
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(
+                    RealCell.nameOf(cell) + " cannot run on real threads: " + e.getMessage(), e);
+        }
+    }
+
+    private void requireSupported() {
+        if (scenario.deployment().capabilities().hasProcesses()) {
+            throw new IllegalArgumentException("a whole server needs real processes; use RealRun.onProcesses");
+        }
+        Duration until = scenario.window() == null ? null : scenario.window().until();
+        if (options.warmUp != null && until != null && options.warmUp.compareTo(until) >= 0) {
+            throw new IllegalArgumentException("warmUp=" + DurationText.format(options.warmUp)
+                    + " must end before window.until=" + DurationText.format(until));
+        }
+        var unused = thresholds.watch(procedure.prepare(seeds.at(0), () -> options.machinery(null)), alert -> {});
+    }
+
+    private void requireMeasurable(List<String> metrics) {
+        ResourceCoverage coverage = procedure.coverage(options.hasTcp, options.directory != null);
+        thresholds.requireCovered(THRESHOLD, coverage);
+        for (String metric : metrics) {
+            coverage.whyUnmeasured(metric, Duration.ZERO).ifPresent(problem -> {
+                throw new IllegalArgumentException("the metric " + problem);
+            });
+        }
+    }
+
+    List<String> notes() {
+        return notes;
+    }
+
+    Duration duration() {
+        return scenario.duration().multipliedBy(seeds.count());
+    }
+
+    Duration longestWarmUp() {
+        if (options.warmUp != null) {
+            return Duration.ZERO;
+        }
+        return scenario.duration().compareTo(WarmUp.LONGEST) < 0 ? scenario.duration() : WarmUp.LONGEST;
+    }
+
+    /** Warms up and executes each seed. {@code step} announces a step, and returns its listener. */
+    void measure(Function<String, ProgressListener> step) {
+        if (options.warmUp == null) {
+            ProgressListener progress = step.apply("warm-up");
+            print(RealProcedure.warmUp(
+                    new WarmUp(scenario, seeds.at(0), options.machinery(null), WarmUp.LONGEST), progress));
+        }
+        for (int i = 0; i < seeds.count(); i++) {
+            long seed = seeds.at(i);
+            ProgressListener progress = step.apply("seed " + seed);
+            // the garbage of earlier runs would inflate the first pauses
+            HeapUse.collected();
+            RealResult result = options.directory == null
+                    ? execute(seed, null, progress)
+                    : executeWithFiles(seed, options.directory, progress);
+            result.whyInvalid().ifPresent(reason -> print("seed " + seed + " is invalid: " + reason));
+            results.add(result);
+        }
+    }
+
+    /** Simulates each run that was measured. */
+    RealCell simulate(ProgressListener progress) {
+        List<Comparison> runs = new ArrayList<>();
+        for (RealResult real : results) {
+            runs.add(new Comparison(
+                    real,
+                    Prediction.of(
+                            RealProcedure.toSimulate(scenario, real),
+                            real.seed(),
+                            procedure.unmeasured(),
+                            progress,
+                            Thread.currentThread()::isInterrupted)));
+        }
+        return new RealCell(cell, runs, thresholds);
+    }
+
+    private RealResult execute(long seed, @Nullable Disks disks, ProgressListener progress) {
+        RealRun run = procedure.prepare(seed, () -> options.machinery(disks));
+        WindowWatch windows = thresholds.watch(run, alert -> print(alert.text()));
+        RealResult result = run.executeQuietly(progress);
+        thresholds.add(result.asRunResult(), windows, "seed " + seed);
+        return result;
+    }
+
+    private RealResult executeWithFiles(long seed, Path parent, ProgressListener progress) {
+        Path directory = newDirectory(parent);
+        try {
+            return execute(seed, RealArtifact.files(directory, scenario.protocol(), seed), progress);
+        } finally {
+            delete(directory);
+        }
+    }
+
+    private static Path newDirectory(Path parent) {
+        try {
+            return Files.createTempDirectory(
+                    Files.isDirectory(parent) ? parent : Files.createDirectories(parent), "lockstep-");
+        } catch (IOException e) {
+            throw new IllegalArgumentException("withFiles=" + parent + " must be a writable directory: " + e, e);
+        }
+    }
+
+    private static void delete(Path directory) {
+        try {
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+        } catch (IOException e) {
+            System.err.println("lockstep: cannot delete " + directory + ": " + e);
+        }
+    }
+
+    private void print(String line) {
+        System.err.println("lockstep: " + RealCell.nameOf(cell) + ": " + line);
+    }
+}

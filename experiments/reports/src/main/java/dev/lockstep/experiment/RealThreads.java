@@ -1,0 +1,85 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.realtime.Disks;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.realtime.Transport;
+import dev.lockstep.scenario.Machinery;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an {@link Experiment} runs on real threads: {@code RealThreads.defaults().withTcp().withFiles(directory)}. Instances are
+ * immutable.
+ */
+public final class RealThreads {
+
+    private final Threads threads;
+    private final boolean executesCryptography;
+    final boolean hasTcp;
+    final @Nullable Path directory;
+    final @Nullable Duration warmUp;
+
+    private RealThreads(
+            Threads threads,
+            boolean executesCryptography,
+            boolean hasTcp,
+            @Nullable Path directory,
+            @Nullable Duration warmUp) {
+        this.threads = threads;
+        this.executesCryptography = executesCryptography;
+        this.hasTcp = hasTcp;
+        this.directory = directory;
+        this.warmUp = warmUp;
+    }
+
+    /** Returns the defaults of {@code lockstep real}: a thread per replica, messages and storage in memory, and a warm-up run. */
+    public static RealThreads defaults() {
+        return new RealThreads(Threads.perReplica(), false, false, null, null);
+    }
+
+    /** Assigns replicas to threads in another way, such as {@code Threads.pool(4)}. */
+    public RealThreads withThreads(Threads assignment) {
+        return new RealThreads(assignment, executesCryptography, hasTcp, directory, warmUp);
+    }
+
+    /** Executes the digests, MACs and signatures that nodes charge. By default, the simulation omits them too. */
+    public RealThreads withCryptography() {
+        return new RealThreads(threads, true, hasTcp, directory, warmUp);
+    }
+
+    /**
+     * Serializes messages and sends them over loopback sockets.
+     *
+     * @throws IllegalArgumentException if {@code dev.lockstep:real} is not on the class path
+     */
+    public RealThreads withTcp() {
+        RealArtifact.requireTcp();
+        return new RealThreads(threads, executesCryptography, true, directory, warmUp);
+    }
+
+    /**
+     * Writes and syncs real files. Each run has a new directory within {@code parent}, which is deleted after it.
+     *
+     * @throws IllegalArgumentException if {@code dev.lockstep:real} is not on the class path
+     */
+    public RealThreads withFiles(Path parent) {
+        RealArtifact.requireFiles();
+        return new RealThreads(threads, executesCryptography, hasTcp, parent, warmUp);
+    }
+
+    /** Excludes this initial period of each run from the metrics, instead of doing a warm-up run. */
+    public RealThreads withWarmUp(Duration unmeasured) {
+        if (unmeasured.isNegative()) {
+            throw new IllegalArgumentException("warmUp=" + DurationText.format(unmeasured) + " must not be negative");
+        }
+        return new RealThreads(threads, executesCryptography, hasTcp, directory, unmeasured);
+    }
+
+    /** Creates the machinery for one run. */
+    Machinery machinery(@Nullable Disks disks) {
+        return new Machinery(threads, hasTcp ? RealArtifact.tcp() : Transport.memory(), disks, null)
+                .withCryptography(executesCryptography);
+    }
+}

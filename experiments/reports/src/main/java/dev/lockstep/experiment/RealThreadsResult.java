@@ -1,0 +1,243 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.metric.HeapProbing;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Page;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.RealGridReport;
+import dev.lockstep.report.Summary;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.RealCell;
+import dev.lockstep.sweep.SweepPlan;
+import java.io.PrintStream;
+import java.util.Collection;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of an {@link Experiment} on real threads: the measurements of each cell, next to its simulation. {@link #assertPassed}
+ * also fails if other processes interfered with a run.
+ */
+public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
+
+    private final Grid grid;
+    private final List<RealCell> cells;
+    private final MetricRegistry registry;
+    private final List<String> heading;
+    private final RealGridReport report;
+
+    RealThreadsResult(Setup setup, List<RealCell> cells, MetricRegistry registry, List<String> heading) {
+        this.grid = setup.grid;
+        this.cells = cells;
+        this.registry = registry;
+        this.heading = heading;
+        this.report = new RealGridReport(cells, setup.metrics, registry);
+    }
+
+    static RealThreadsResult run(Setup setup, RealThreads options) {
+        setup.requireOnly(
+                "runOnThreads",
+                Setup.Setting.VARY,
+                Setup.Setting.COMPARE_WITH,
+                Setup.Setting.MEASURE,
+                Setup.Setting.THRESHOLD);
+        SweepPlan plan = setup.grid.prepare(setup.seedsOrFirst(1), 1).plan();
+        MetricRegistry registry = plan.cells().stream()
+                .map(cell -> MetricRegistry.ofReal(cell.scenario()))
+                .reduce(MetricRegistry.common(), MetricRegistry::and);
+        setup.metrics.forEach(registry::require);
+        RealGridRunner runner = new RealGridRunner(plan, setup, options);
+        RealThreadsResult result = new RealThreadsResult(setup, runner.run(), registry, runner.heading());
+        // also for a caller that neither prints nor asserts
+        result.whyNotPassed().ifPresent(explanation -> System.err.println("lockstep: " + explanation));
+        return result;
+    }
+
+    /** Selects the cells in which a parameter has this value. */
+    public Selection where(String parameter, Object value) {
+        return new Selection(cells).where(parameter, value);
+    }
+
+    /** Selects the cells of an arm. */
+    public Selection arm(String name) {
+        return new Selection(cells).arm(name);
+    }
+
+    /** Returns every cell, in grid order. */
+    public List<Selection> cells() {
+        return new Selection(cells).cells();
+    }
+
+    /** Returns {@link Selection#estimate} for an experiment that has only one cell. */
+    public Estimate estimate(Metric metric) {
+        return new Selection(cells).estimate(metric);
+    }
+
+    /** Returns {@link Selection#simulated} for an experiment that has only one cell. */
+    public Estimate simulated(Metric metric) {
+        return new Selection(cells).simulated(metric);
+    }
+
+    /** Returns the verdict of all checks, on real threads and in virtual time. It ignores thresholds and interference. */
+    public CheckStatus status() {
+        return report.status();
+    }
+
+    /** Returns whether no interference from other processes was detected. Only Linux reveals it. */
+    public boolean isValid() {
+        return cells.stream().noneMatch(RealCell::isInvalid);
+    }
+
+    @Override
+    void printHeading(PrintStream out) {
+        heading.forEach(out::println);
+    }
+
+    @Override
+    Summary summary() {
+        return report.summary();
+    }
+
+    @Override
+    void printDetails(PrintStream out) {
+        report.print(out);
+    }
+
+    @Override
+    Page page(String command) {
+        return report.page(command);
+    }
+
+    @Override
+    Collection<Integer> runtimeRevisions() {
+        return cells.stream()
+                .map(cell -> cell.cell().scenario().effectiveRevision())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    Optional<String> whyNotPassed() {
+        return report.whyNotPassed();
+    }
+
+    /**
+     * One or more cells. Reading throws an {@link IllegalStateException} if several are selected, and reading an estimate an
+     * {@link AssertionError} if a check failed in the cell.
+     */
+    public final class Selection {
+
+        private final List<RealCell> selected;
+
+        private Selection(List<RealCell> selected) {
+            this.selected = selected;
+        }
+
+        /**
+         * Selects the cells in which a parameter has this value, given as in {@link Experiment#vary}.
+         *
+         * @throws IllegalArgumentException if no cell matches
+         */
+        public Selection where(String parameter, Object value) {
+            String text = grid.text(parameter, value);
+            List<RealCell> matching = selected.stream()
+                    .filter(cell -> text.equals(cell.cell().parameters().get(parameter)))
+                    .toList();
+            if (matching.isEmpty()) {
+                throw new IllegalArgumentException(parameter + "=" + text + " must match one of the cells " + this);
+            }
+            return new Selection(matching);
+        }
+
+        /** Selects the cells of an arm. */
+        public Selection arm(String name) {
+            return where(ArmGrid.ARM, name);
+        }
+
+        /** Returns one selection per selected cell, in grid order. */
+        public List<Selection> cells() {
+            return selected.stream().map(cell -> new Selection(List.of(cell))).toList();
+        }
+
+        /** Returns the scenario of the cell. */
+        public Scenario scenario() {
+            return single().cell().scenario();
+        }
+
+        /** Returns the real run of each seed, including those that failed or are invalid. */
+        public List<RealResult> runs() {
+            return single().runs().stream().map(Comparison::real).toList();
+        }
+
+        /**
+         * Returns the mean on real threads. With several seeds, it has a 95% confidence interval.
+         *
+         * @throws AssertionError if other processes interfered with a run
+         * @throws NoSuchElementException unless every run has a value
+         */
+        public Estimate estimate(Metric metric) {
+            RealCell cell = passed();
+            if (cell.isInvalid()) {
+                throw unsound(cell);
+            } else if (cell.isDistorted(metric)) {
+                throw new NoSuchElementException(
+                        metric + " must be passed to measure(): otherwise, " + HeapProbing.DISTORTED);
+            }
+            return complete(cell.real(registry.require(metric.name())), metric, "real");
+        }
+
+        /**
+         * Returns the mean in virtual time. For the measured CPU time per operation, it is that of the cost model.
+         *
+         * @throws NoSuchElementException unless every run has a value. The other JVM resources are not simulated
+         */
+        public Estimate simulated(Metric metric) {
+            return complete(passed().simulated(registry.require(metric.name())), metric, "simulated");
+        }
+
+        /** Returns the parameters of the selected cells. */
+        @Override
+        public String toString() {
+            return selected.stream().map(RealCell::name).collect(Collectors.joining(", "));
+        }
+
+        private Estimate complete(Optional<Estimate> estimate, Metric metric, String kind) {
+            int runs = single().runs().size();
+            return estimate.filter(mean -> mean.runs() == runs)
+                    .orElseThrow(() -> new NoSuchElementException(metric + " was measured in "
+                            + estimate.map(Estimate::runs).orElse(0L) + " of " + runs + " " + kind + " runs of "
+                            + this));
+        }
+
+        private RealCell single() {
+            if (selected.size() > 1) {
+                throw new IllegalStateException(
+                        selected.size() + " cells are selected (" + this + "): choose one with where or arm");
+            }
+            return selected.get(0);
+        }
+
+        private RealCell passed() {
+            RealCell cell = single();
+            if (cell.hasFailed()) {
+                throw unsound(cell);
+            }
+            return cell;
+        }
+
+        private AssertionError unsound(RealCell cell) {
+            return new AssertionError(cell.name() + " has no valid metrics: "
+                    + new RealGridReport(List.of(cell), List.of(), registry)
+                            .whyNotPassed()
+                            .orElseThrow());
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package dev.lockstep.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Prediction;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.RealTimeLock;
+import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.RealCell;
+import dev.lockstep.threshold.Thresholds;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verdicts are tested on runs whose interference is set afterwards, so that they do not depend on the machine's load. */
+@Tag("ci")
+class RealThreadsTest {
+
+    private static final Scenario ECHO = Scenario.fromYaml(
+            "{name: echo, protocol: echo, nodes: 3, clients: 1, duration: 400ms, workload: {openLoop: {rate: 200, start: 0s}}}");
+    private static final Experiment BASE = Experiment.of(ECHO);
+    private static final RealThreads COLD = RealThreads.defaults().withWarmUp(Duration.ZERO);
+
+    private final PrintStream standardError = System.err;
+    private final StringBuffer errors = new StringBuffer();
+    private volatile Consumer<String> onLine = line -> {};
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void captureErrors() {
+        System.setErr(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                errors.append(line).append('\n');
+                onLine.accept(line);
+            }
+        });
+    }
+
+    @AfterEach
+    void restoreErrors() {
+        System.setErr(standardError);
+    }
+
+    @Test
+    void everyCellAndArmRunsOnceNextToItsSimulation() {
+        RealThreadsResult result = RealThreadsResult.run(
+                BASE.vary("nodes", 1, 2).compareWith("two", scenario -> scenario.clients(2)).setup, COLD);
+
+        assertThat(errors).startsWith("lockstep: 4 runs of echo on real threads will take 1");
+        assertThat(result.cells())
+                .hasSize(4)
+                .allSatisfy(cell -> assertThat(cell.runs()).hasSize(1));
+        RealThreadsResult.Selection cell = result.where("nodes", 2).arm("two");
+        assertThat(List.of(cell.scenario().nodes(), cell.scenario().clients())).containsOnly(2);
+        assertThat(cell.simulated(Metrics.LATENCY_P50).mean())
+                .isEqualTo(Metrics.value(Runner.run(cell.scenario(), 1), Metrics.LATENCY_P50)
+                        .orElseThrow());
+        assertThatThrownBy(() -> cell.simulated(Metrics.THREADS)).hasMessageContaining("0 of 1 simulated runs");
+        assertThatThrownBy(() -> result.estimate(Metrics.THREADS)).hasMessageContaining("4 cells are selected");
+        assertThatThrownBy(() -> result.where("nodes", 7)).hasMessageContaining("nodes=7 must match");
+        result.report(directory.resolve("real.html"));
+        assertThat(directory.resolve("real.html")).content().contains("virtual time", cell + ", seed 1");
+    }
+
+    @Test
+    void aBrokenCellIsReportedAndHasNoValues() {
+        RealThreadsResult result = RealThreadsResult.run(BASE.vary("options.breakAfter", 0, 1).setup, COLD);
+
+        assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(errors).contains("options.breakAfter=1, seed 1: ");
+        assertThatThrownBy(result::assertPassed)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("FAILED");
+        assertThatThrownBy(() -> result.where("options.breakAfter", 1).estimate(Metrics.THROUGHPUT))
+                .hasMessageContaining("has no valid metrics");
+    }
+
+    @Test
+    void aCrossedThresholdIsReported() {
+        Setup setup = BASE.setup.copy();
+        setup.thresholds = List.of(ResourceValues.LIVE_HEAP + "<0.001");
+
+        assertThatThrownBy(RealThreadsResult.run(setup, COLD)::assertPassed)
+                .hasMessageContaining("THRESHOLD WAS CROSSED");
+        assertThat(errors).contains("THRESHOLD WAS CROSSED");
+    }
+
+    @Test
+    void oneInvalidRunInvalidatesItsCell() {
+        RealResult real = new RealRun(ECHO, 1, Threads.perReplica(), Duration.ZERO).execute();
+        assertThat(errors.toString().contains("is invalid"))
+                .isEqualTo(real.whyInvalid().isPresent());
+
+        RealThreadsResult quiet =
+                resultOf(passedRun(real, 1, 0), passedRun(real, 2, 0)).assertPassed();
+        assertThat(quiet.estimate(Metrics.LIVE_HEAP).mean())
+                .isEqualTo(Metrics.value(real, Metrics.LIVE_HEAP).orElseThrow());
+
+        RealThreadsResult busy = resultOf(
+                passedRun(real, 1, 0), passedRun(real, 2, Duration.ofHours(1).toNanos()));
+        assertThat(busy.isValid()).isFalse();
+        assertThatThrownBy(busy::assertPassed).hasMessageContaining("seed 2: The comparison is invalid");
+        assertThatThrownBy(() -> busy.estimate(Metrics.LIVE_HEAP)).hasMessageContaining("other processes were busy");
+    }
+
+    @Test
+    void badInputIsRejectedBeforeAnythingRuns() {
+        assertRejected(
+                BASE.vary("faults", "[]", "[{slow: {node: 0, at: 10ms, cpuFactor: 0.5}}]"), "cannot be made faster");
+        assertRejected(BASE.vary("memory.limit", "1MiB"), "memory must not be set");
+        assertRejected(BASE.measure(Metrics.HEAP_TREND), "requires 40s");
+        assertRejected(BASE.parallel(2), "parallel must not be combined");
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void tcpAndFilesNameTheMissingDependency() {
+        assertThatThrownBy(COLD::withTcp).hasMessageContaining("withTcp requires the dependency dev.lockstep:real:");
+        assertThatThrownBy(() -> COLD.withFiles(directory)).hasMessageContaining("dev.lockstep:real:");
+    }
+
+    @Test
+    void aSecondCallerWaitsAndCanBeInterrupted() {
+        FutureTask<RealThreadsResult> call = new FutureTask<>(() -> RealThreadsResult.run(BASE.setup, COLD));
+        interruptAt("waits for other runs");
+
+        RealTimeLock.exclusively(() -> {}, () -> {
+            new Thread(call).start();
+            return assertThatThrownBy(call::get).hasCauseInstanceOf(CancellationException.class);
+        });
+    }
+
+    @Test
+    void anInterruptedExperimentLeavesNoThread() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        Setup setup = BASE.vary("duration", "1h").setup.copy();
+        setup.thresholds = List.of("throughput>1000000 over 1s");
+        interruptAt("throughput>1000000");
+
+        assertThatThrownBy(() -> RealThreadsResult.run(setup, COLD)).isInstanceOf(CancellationException.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> thread.getName().startsWith("lockstep"))
+                .isSubsetOf(before);
+    }
+
+    @Test
+    void anInterruptedRunDoesNotClaimToBeComplete() {
+        RealResult result = new RealRun(ECHO, 1, Threads.perReplica(), Duration.ZERO)
+                .execute((now, end, events) -> Thread.currentThread().interrupt());
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(result.stopped()).isEqualTo("STOPPED");
+    }
+
+    private void interruptAt(String text) {
+        onLine = line -> {
+            if (line.contains(text)) {
+                Thread.currentThread().interrupt();
+            }
+        };
+    }
+
+    private static void assertRejected(Experiment experiment, String message) {
+        assertThatThrownBy(() -> RealThreadsResult.run(experiment.setup, COLD))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    private static Comparison passedRun(RealResult real, long seed, long waitedNanos) {
+        Prediction virtual = Prediction.of(
+                ECHO.toBuilder().duration(Duration.ofSeconds(5)).build(), seed, Duration.ZERO, ProgressListener.NONE);
+        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(real);
+        tree.put("seed", seed)
+                .set("checks", LockstepMapper.json().toTree(virtual.result().checks()));
+        ((ObjectNode) tree.at("/resources/system"))
+                .put("waitedNanos", waitedNanos)
+                .put("othersNanos", waitedNanos);
+        return new Comparison(LockstepMapper.json().bind(tree, RealResult.class), virtual);
+    }
+
+    private static RealThreadsResult resultOf(Comparison... runs) {
+        RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(runs), Thresholds.none());
+        return new RealThreadsResult(BASE.setup, List.of(cell), MetricRegistry.ofReal(ECHO), List.of());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.lockstep.sweep;
+
+import dev.lockstep.metric.HeapProbing;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.threshold.Thresholds;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The runs of a cell on real threads, each with its simulation.
+ *
+ * @param thresholds evaluated on the real runs
+ */
+@Internal
+public record RealCell(Cell cell, List<Comparison> runs, Thresholds thresholds) {
+
+    /** Copies the runs. */
+    public RealCell {
+        runs = List.copyOf(runs);
+    }
+
+    /** Returns the parameters of a cell, or the name of its scenario if it has none. */
+    public static String nameOf(Cell cell) {
+        return cell.parameters().isEmpty() ? cell.scenario().name() : String.join(" ", cell.assignments());
+    }
+
+    /** Returns the name of this cell. */
+    public String name() {
+        return nameOf(cell);
+    }
+
+    /** Returns whether a check failed, on real threads or in virtual time. */
+    public boolean hasFailed() {
+        return runs.stream().anyMatch(run -> CheckStatus.of(run.checks()) == CheckStatus.FAILED);
+    }
+
+    /** Returns whether other processes interfered with a run. */
+    public boolean isInvalid() {
+        return runs.stream().anyMatch(run -> run.real().whyInvalid().isPresent());
+    }
+
+    /** Returns whether the leak check distorted a metric. */
+    public boolean isDistorted(Metric metric) {
+        return runs.stream()
+                .anyMatch(run -> HeapProbing.distorts(metric.name(), run.real().asRunResult()));
+    }
+
+    /** Returns the mean over the real runs that have a value. The modeled CPU time stands for the measured one. */
+    public Optional<Estimate> real(Metric metric) {
+        Metric measured = metric.equals(Metrics.CPU_PER_OPERATION) ? Metrics.MEASURED_CPU_PER_OPERATION : metric;
+        return isDistorted(metric)
+                ? Optional.empty()
+                : mean(measured, run -> run.real().asRunResult());
+    }
+
+    /** Returns the mean over the simulations that have a value. The measured CPU time stands for the modeled one. */
+    public Optional<Estimate> simulated(Metric metric) {
+        Metric modeled = metric.equals(Metrics.MEASURED_CPU_PER_OPERATION) ? Metrics.CPU_PER_OPERATION : metric;
+        return mean(modeled, run -> run.virtual().result());
+    }
+
+    private Optional<Estimate> mean(Metric metric, Function<Comparison, RunResult> side) {
+        List<Observation> values = runs.stream()
+                .flatMap(run -> Stream.ofNullable(
+                        Observation.allOf(cell.scenario(), side.apply(run)).get(metric.name())))
+                .toList();
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(MetricSample.of(values).estimate(metric.unit()));
+    }
+}
