@@ -22,6 +22,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.sweep.Design;
 import dev.lockstep.workload.Workloads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,6 +65,90 @@ class ExperimentTest {
                 "sweep",
                 "--set nodes=3,5 --set network.loss=0,0.0001 --control nodes=3"
                         + " --control network.loss=0 --measure latency.p99 --measure throughput");
+    }
+
+    @Test
+    void aConstrainedDesignWithAThresholdEqualsTheCommand() throws IOException {
+        ExperimentResult result = BASE.varyBetween("nodes", 3, 9)
+                .varyBetween(DELAY, Duration.ofMillis(1), "9ms")
+                .design(Design.Kind.SOBOL, 4, 7)
+                .constraint("nodes<8")
+                .threshold("latency.p99<3ms")
+                .saveTo(directory.resolve("java"))
+                .run();
+
+        assertSameAsCommand(
+                result,
+                "sweep",
+                "--set nodes=3..9 --set " + DELAY + "=1ms..9ms --design sobol --cells 4"
+                        + " --design-seed 7 --constraint nodes<8 --threshold latency.p99<3ms");
+        assertThatThrownBy(result::assertPassed).hasMessageContainingAll("THRESHOLD WAS CROSSED", "latency.p99<3ms");
+    }
+
+    @Test
+    void aCellThatStopsAtItsPrecisionPassesAndEqualsTheCommand() throws IOException {
+        ExperimentResult result = BASE.seeds(1, 200)
+                .until("latency.p50+-5%")
+                .saveTo(directory.resolve("java"))
+                .run();
+
+        assertThat(result.assertPassed().sweep().runs()).isBetween(30, 99);
+        assertSameAsCommand(result, "sweep", "--until latency.p50+-5%");
+    }
+
+    @Test
+    void aConstraintSeesWhatAFunctionSets() {
+        assertThat(BASE.vary("size", List.of(3, 5, 7), ScenarioBuilder::nodes)
+                        .constraint("nodes<6")
+                        .run()
+                        .cells())
+                .map(CellSelection::toString)
+                .containsExactly("size=3", "size=5");
+    }
+
+    @Test
+    void aThresholdThatOneArmCrossesFailsTheComparisonAndItsPage() {
+        Experiment bounded = BASE.threshold("latency.p99<5ms over 1s");
+        ExperimentResult result = bounded.compareWith(
+                        "far", scenario -> scenario.network(Networks.mesh(Duration.ofMillis(4))))
+                .run()
+                .report(directory.resolve("arms.md"));
+
+        bounded.run().assertPassed();
+        assertThatThrownBy(result::assertPassed).hasMessageContainingAll("THRESHOLD WAS CROSSED", "arm=far");
+        assertThat(directory.resolve("arms.md")).content().contains("a threshold was crossed");
+    }
+
+    @Test
+    void aResumedExperimentKeepsItsSavedRunsAndChecksThemAgainstThresholds() throws IOException {
+        Experiment saved = BASE.vary(DELAY, "4ms", "1ms").saveTo(directory).resume();
+        String fingerprint = saved.run().sweep().fingerprint();
+        Path rows = directory.resolve("runs.jsonl");
+        List<String> all = Files.readAllLines(rows);
+        Files.writeString(rows, String.join("\n", all.subList(0, 4)) + "\n");
+
+        ExperimentResult resumed = saved.threshold("latency.p99<5ms").run();
+
+        assertThat(resumed.sweep().fingerprint()).isEqualTo(fingerprint);
+        assertThat(Files.readAllLines(rows)).isEqualTo(all);
+        assertThatThrownBy(resumed::assertPassed).hasMessageContaining("=4ms");
+        assertRejected(saved.vary("nodes", 4)::run, "requires the same sweep");
+    }
+
+    @Test
+    void settingsThatCannotApplyAreRejected() {
+        assertRejected(BASE.resume()::run, "resume requires saveTo");
+        assertRejected(BASE.until("latency.p50 +-5%")::run, "seeds(1, 1000)");
+        assertRejected(BASE.threshold("latency.p98<1s")::run, "latency.p98");
+        assertRejected(BASE.varyBetween("nodes", 3, 9)::run, "requires a design");
+        assertRejected(() -> BASE.varyBetween("protocol", "raft", "pbft"), "must be a range");
+        assertRejected(
+                BASE.constraint("nodes<4").compareWith("five", scenario -> scenario.nodes(5))::run,
+                "constraint must not be combined with compareWith");
+        assertRejected(BASE.saveTo(directory)::capacity, "saveTo must not be combined with capacity");
+        assertRejected(
+                BASE.vary("workload", Workloads.openLoop(5), Workloads.closedLoop(1))::capacity, "Workloads.openLoop");
+        assertRejected(() -> BASE.capacity(5, 100), "precision=5");
     }
 
     @Test
@@ -362,7 +447,11 @@ class ExperimentTest {
     private void assertSameAsCommand(ExperimentResult result, String command, String options) throws IOException {
         Path scenario = Files.writeString(directory.resolve("echo.yaml"), ECHO.toYaml());
         Path page = directory.resolve("cli.md");
-        List<String> arguments = new ArrayList<>(List.of(command, scenario.toString(), "--seeds", "1..3"));
+        List<String> arguments = new ArrayList<>(List.of(
+                command,
+                scenario.toString(),
+                "--seeds",
+                result.sweep().plan().seeds().text()));
         arguments.addAll(List.of(options.split(" ")));
         arguments.addAll(List.of("--out", directory.resolve("cli").toString(), "--report", page.toString()));
         String printed = lockstep(arguments);
@@ -378,18 +467,18 @@ class ExperimentTest {
         assertThat(directory.resolve("java/runs.csv")).hasSameTextualContentAs(directory.resolve("cli/runs.csv"));
     }
 
-    private static List<String> stableLines(String text) {
+    static List<String> stableLines(String text) {
         return text.lines()
-                .filter(line -> !line.contains("wall-clock") && !line.startsWith("report "))
+                .filter(line -> !line.contains("wall-clock") && !line.matches("(report|expected) .*"))
                 .toList();
     }
 
-    private static String findings(Path page) throws IOException {
+    static String findings(Path page) throws IOException {
         String text = Files.readString(page);
         return text.substring(0, text.indexOf("Run it again"));
     }
 
-    private static String lockstep(List<String> arguments) {
+    static String lockstep(List<String> arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         Lockstep.execute(arguments.toArray(String[]::new), out, out);

@@ -36,7 +36,7 @@ class JavaSamplesTest {
                                     "sweep",
                                     "workload")
                             .map(name -> "dev.lockstep." + name),
-                    Stream.of("java.time", "java.util"))
+                    Stream.of("java.nio.file", "java.time", "java.util"))
             .map(name -> "import " + name + ".*;\n")
             .collect(Collectors.joining());
 
@@ -76,6 +76,16 @@ class JavaSamplesTest {
                 .contains("all checks held", "p99 is between ");
     }
 
+    @Tag("full")
+    @Test
+    void theCapacitySampleOfTheGuideRuns() throws Exception {
+        Page page = Page.read(Path.of("../docs/guide/size.md"));
+        Files.writeString(
+                directory.resolve("cluster.yaml"), blocks(page, "yaml").get(0));
+
+        assertThat(run(inMain(blocks(page, "java").get(0)))).containsPattern("five nodes sustain 2\\d{3}\\.");
+    }
+
     @Test
     void theJavaScenarioEqualsTheYamlScenario() throws Exception {
         Page page = Page.read(Path.of("../docs/reference/scenarios.md"));
@@ -92,7 +102,8 @@ class JavaSamplesTest {
     }
 
     private static String inMain(String statements) {
-        return IMPORTS + "class Sample { public static void main(String[] args) {\n" + statements + "\n} }";
+        return IMPORTS + "class Sample { public static void main(String[] args) throws Exception {\n" + statements
+                + "\n} }";
     }
 
     private String run(String program) throws IOException, InterruptedException {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * One or more cells of an experiment. Narrow it down to one cell to read values:
@@ -27,6 +26,8 @@ import java.util.stream.Collectors;
  * check failed in the cell, because a mean over the remaining runs would hide the failure.
  */
 public final class CellSelection {
+
+    private static final CellFilter<CellResult> FILTER = new CellFilter<>(CellResult::cell);
 
     private final ExperimentResult result;
     private final List<CellResult> selected;
@@ -42,18 +43,7 @@ public final class CellSelection {
      * @throws IllegalArgumentException if no cell matches
      */
     public CellSelection where(String parameter, Object value) {
-        Map<String, String> parameters = selected.get(0).cell().parameters();
-        if (!parameters.containsKey(parameter)) {
-            throw new IllegalArgumentException("parameter=" + parameter + " must be one of " + parameters.keySet());
-        }
-        String text = result.grid().text(parameter, value);
-        List<CellResult> matching = selected.stream()
-                .filter(cell -> text.equals(cell.cell().parameters().get(parameter)))
-                .toList();
-        if (matching.isEmpty()) {
-            throw new IllegalArgumentException(parameter + "=" + text + " must be one of " + values(parameter));
-        }
-        return new CellSelection(result, matching);
+        return new CellSelection(result, FILTER.where(selected, result.grid(), parameter, value));
     }
 
     /** Selects the cells of an arm. */
@@ -134,10 +124,7 @@ public final class CellSelection {
     /** Returns the parameters of the selected cells, such as {@code nodes=5, network.loss=0.01}. */
     @Override
     public String toString() {
-        String text = selected.get(0).cell().parameters().keySet().stream()
-                .map(parameter -> parameter + "=" + String.join("|", values(parameter)))
-                .collect(Collectors.joining(", "));
-        return text.isEmpty() ? result.sweep().plan().name() : text;
+        return FILTER.text(selected);
     }
 
     /** Returns the name of a cell's arm. In a comparison with a control, each cell is its own arm. */
@@ -173,19 +160,8 @@ public final class CellSelection {
         return result.sweep().metrics().require(metric.name()).name();
     }
 
-    private List<String> values(String parameter) {
-        return selected.stream()
-                .map(cell -> String.valueOf(cell.cell().parameters().get(parameter)))
-                .distinct()
-                .toList();
-    }
-
     private CellResult single() {
-        if (selected.size() > 1) {
-            throw new IllegalStateException(
-                    selected.size() + " cells are selected (" + this + "): choose one with where or arm");
-        }
-        return selected.get(0);
+        return FILTER.single(selected);
     }
 
     private CellResult passed(CellResult cell) {

@@ -1,24 +1,18 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.analysis.Questions;
-import dev.lockstep.analysis.SweepAnalysis;
-import dev.lockstep.comparison.ArmComparison;
-import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.ComparisonOutput;
-import dev.lockstep.report.GridOutput;
+import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Design;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Sweep;
-import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepMetrics;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -42,6 +36,9 @@ import java.util.stream.Stream;
  *
  * <p>Instances are immutable: each method returns a copy. Bad arguments cause an {@link IllegalArgumentException}, at the
  * latest in {@link #run} before the first simulation starts.
+ *
+ * <p>Long work reports its progress on standard error. If the calling thread is interrupted, the runs are stopped, the call throws
+ * a {@link CancellationException}, and the interrupt flag stays set.
  */
 public final class Experiment {
 
@@ -93,6 +90,27 @@ public final class Experiment {
         return with(setup.grid.with(Parameter.ofFunction(label, values, change)));
     }
 
+    /** Varies a field over an inclusive range that a {@link #design} samples. The ends are numbers, durations, or strings such as {@code 4kB}. */
+    public Experiment varyBetween(String path, Object low, Object high) {
+        return with(setup.grid.with(Parameter.ofRange(path, low, high)));
+    }
+
+    /** Samples this many combinations of the parameters, instead of running all of them. */
+    public Experiment design(Design.Kind kind, int cells) {
+        return design(kind, cells, Design.GRID.seed());
+    }
+
+    /** Like {@link #design(Design.Kind, int)}, with a seed for the sample. It is independent of the seeds of the runs. */
+    public Experiment design(Design.Kind kind, int cells, long seed) {
+        Design design = new Design(kind, cells, seed);
+        return with(copy -> copy.design = design);
+    }
+
+    /** Runs only the cells whose fields meet a condition, such as {@code options.heartbeatInterval * 2 < options.electionTimeoutMin}. */
+    public Experiment constraint(String condition) {
+        return with(copy -> copy.constraints = Grid.append(copy.constraints, condition));
+    }
+
     /**
      * Adds an arm to compare with the first scenario. It is named after its scenario, or else after its protocol. If the first
      * has that name, it is named after the fields that differ.
@@ -135,50 +153,68 @@ public final class Experiment {
         return with(copy -> copy.metrics = all);
     }
 
+    /**
+     * Adds bounds such as {@code steady.p99<100ms}, as {@code --threshold} does. After {@link #run}, {@code assertPassed} throws
+     * unless every run met them. For {@link #capacity()}, they define which loads are sustained.
+     */
+    public Experiment threshold(String... bounds) {
+        List<String> all =
+                Stream.concat(setup.thresholds.stream(), Stream.of(bounds)).toList();
+        return with(copy -> copy.thresholds = all);
+    }
+
+    /**
+     * Stops each cell once the 95% confidence interval of a mean is this narrow, such as {@code latency.p99 +-2%}. A cell uses at
+     * least 30 of the {@link #seeds}, and at most all of them.
+     */
+    public Experiment until(String precision) {
+        return with(copy -> copy.until = precision);
+    }
+
     /** Sets the number of runs that execute concurrently. Results do not depend on it. */
     public Experiment parallel(int count) {
         return with(copy -> copy.workers = Sweep.requireWorkers(count));
     }
 
-    /** Saves every run and capsule in a directory, as {@code --out} does. The directory must not already contain a sweep. */
+    /** Saves every run and capsule in a directory, as {@code --out} does. It may contain a sweep only with {@link #resume}. */
     public Experiment saveTo(Path out) {
         return with(copy -> copy.directory = out);
+    }
+
+    /** Continues the experiment in the {@link #saveTo} directory without repeating its saved runs, or starts it if there is none. */
+    public Experiment resume() {
+        return with(copy -> copy.isResumed = true);
     }
 
     /**
      * Validates every cell, then executes all runs. A failed check does not stop the experiment: it is reported on standard
      * error, its run is saved as a capsule, and {@link ExperimentResult#assertPassed} throws.
      *
-     * @throws IllegalArgumentException if a cell, a metric or the control is invalid
+     * @throws IllegalArgumentException if a cell, a metric, a threshold or the control is invalid
      */
     public ExperimentResult run() {
-        Grid grid = setup.grid;
-        Seeds seeds = setup.seedsOrFirst(10);
-        List<String> metrics = setup.metrics;
-        List<Map.Entry<String, Object>> control = setup.control;
-        Path directory = setup.directory;
-        if ((grid.isComparison() || !control.isEmpty()) && seeds.count() < 2) {
-            throw new IllegalArgumentException("seeds=" + seeds + " must be at least two seeds for a comparison");
-        }
-        if (grid.isComparison() && !control.isEmpty()) {
-            throw new IllegalArgumentException("control=" + control
-                    + " must not be combined with compareWith: arms are compared with the first scenario");
-        }
-        SweepExecution execution = grid.prepare(seeds, setup.workers());
-        MetricRegistry known = execution.plan().metrics();
-        metrics.forEach(known::require);
-        if (grid.isComparison()) {
-            SweepMetrics.requireShared(metrics, execution.plan().cells());
-            ComparisonOutput output = new ComparisonOutput(execution, metrics, ArmComparison.SMALLEST);
-            return ExperimentResult.run(grid, execution, output, () -> Optional.of(output.differences()), directory);
-        }
-        List<String> controlCell = control.stream()
-                .map(entry -> entry.getKey() + "=" + grid.text(entry.getKey(), entry.getValue()))
-                .toList();
-        Questions questions = new Questions(false, List.of(), controlCell, null, false, List.of());
-        SweepAnalysis analysis = new SweepAnalysis(execution.plan(), SweepMetrics.orDefaults(metrics), questions);
-        return ExperimentResult.run(
-                grid, execution, new GridOutput(execution, metrics, analysis), analysis::differences, directory);
+        return new SweepRunner(setup).run();
+    }
+
+    /**
+     * Finds the highest offered load that meets the {@link #threshold thresholds} in each cell and arm, as {@code lockstep saturate}
+     * does for one scenario. It uses seeds 1 to 5 by default, a precision of 2%, and at most a million operations per second.
+     * {@code succeeded>=95%} applies unless there is a threshold on successes or failures.
+     *
+     * @throws IllegalArgumentException unless each workload is an open loop with a constant rate, at which the search starts
+     */
+    public CapacityResult capacity() {
+        return capacity(SaturationPlan.DEFAULT_PRECISION, SaturationPlan.DEFAULT_MAX_RATE);
+    }
+
+    /**
+     * Like {@link #capacity()}, with other limits for the search.
+     *
+     * @param precision the maximum relative gap between the highest passing and the lowest failing load, from 0.001 to 0.5
+     * @param maxRate the upper limit of the search, in operations per second
+     */
+    public CapacityResult capacity(double precision, double maxRate) {
+        return CapacityResult.search(setup, precision, maxRate);
     }
 
     private Experiment with(Grid changed) {

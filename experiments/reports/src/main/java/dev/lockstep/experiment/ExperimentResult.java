@@ -1,192 +1,99 @@
 package dev.lockstep.experiment;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
 import dev.lockstep.comparison.ArmComparison;
-import dev.lockstep.node.ContentHash;
-import dev.lockstep.page.PageFile;
+import dev.lockstep.page.Page;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.Origin;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepCollector;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
-import dev.lockstep.store.ConsoleText;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFolder;
-import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The result of {@link Experiment#run}: tables, reports, the verdict of all checks, and estimates by cell. */
-public final class ExperimentResult {
+public final class ExperimentResult extends StudyResult<ExperimentResult> {
 
     private final Grid grid;
     private final SweepOutput output;
     private final SweepCollector collector;
+    private final Thresholds thresholds;
     private final SweepResult sweep;
     private final @Nullable ArmComparison comparison;
     private final double wallSeconds;
-    private final String caller = caller();
 
-    private ExperimentResult(
+    ExperimentResult(
             Grid grid,
             SweepOutput output,
             SweepCollector collector,
+            Thresholds thresholds,
             SweepResult sweep,
             @Nullable ArmComparison comparison,
             double wallSeconds) {
         this.grid = grid;
         this.output = output;
         this.collector = collector;
+        this.thresholds = thresholds;
         this.sweep = sweep;
         this.comparison = comparison;
         this.wallSeconds = wallSeconds;
     }
 
-    static ExperimentResult run(
-            Grid grid,
-            SweepExecution execution,
-            SweepOutput output,
-            Supplier<Optional<ArmComparison>> differences,
-            @Nullable Path directory) {
-        SweepPlan plan = execution.plan();
-        execution.reportingCost(System.err::println, false);
-        Path capsules = directory == null ? capsuleDirectory(plan) : SweepFolder.capsules(directory.toAbsolutePath());
-        SweepCollector collector = new SweepCollector(plan, output, capsules);
-        long startNanos = System.nanoTime();
-        SweepResult sweep = directory == null
-                ? execution.run(collector::completed)
-                : runSaving(execution, output, collector, directory);
-        double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
-        // also for a caller that neither prints nor asserts
-        CheckStatus status = sweep.checks().status();
-        if (status == CheckStatus.FAILED || status == CheckStatus.UNDECIDED) {
-            System.err.println("lockstep: " + CheckText.verdict(sweep.checks(), "runs") + " of " + plan.name()
-                    + collector
-                            .firstCapsule()
-                            .map(capsule -> ", see " + capsule)
-                            .orElse(""));
-        }
-        return new ExperimentResult(
-                grid, output, collector, sweep, differences.get().orElse(null), wallSeconds);
-    }
+    // Compiled callers link to these methods with this return type, which the inherited ones lose by erasure.
 
-    private static SweepResult runSaving(
-            SweepExecution execution, SweepOutput output, SweepCollector collector, Path directory) {
-        try (SweepFolder files = SweepFolder.create(directory, execution.plan())) {
-            SweepResult result = execution.run(run -> {
-                collector.completed(run);
-                files.completed(run);
-            });
-            files.finish(result, output.columns());
-            return result;
-        }
-    }
-
-    /** Named after the grid, so that experiments on scenarios of the same name do not overwrite each other's capsules. */
-    private static Path capsuleDirectory(SweepPlan plan) {
-        ContentHash grid = ContentHash.of("experiment");
-        plan.cells().forEach(cell -> grid.add(cell.scenarioHash()));
-        return Capsule.defaultDirectory().resolve(String.format(Locale.ROOT, "experiment-%08x", (int) grid.value()));
-    }
-
-    private static String caller() {
-        List<Class<?>> own = List.of(Experiment.class, ExperimentResult.class);
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.filter(frame -> !own.contains(frame.getDeclaringClass()))
-                        .findFirst())
-                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
-                .orElse("the experiment");
-    }
-
-    /**
-     * Prints what {@link #printSummary()} does, then the remaining tables and the outcome of each check, and the verdict again as the last line.
-     */
+    @Override
     public ExperimentResult print() {
-        return print(ConsoleText.standardOutput());
+        return super.print();
     }
 
-    /** Like {@link #print()}, to this stream. */
+    @Override
     public ExperimentResult print(PrintStream out) {
-        printHeading(out);
-        summary().printBefore(details -> collector.print(details, sweep, wallSeconds), out);
-        out.flush();
-        return this;
+        return super.print(out);
     }
 
-    /** Prints the verdict and the main results. After a failure, also prints its violation and the replay command. */
+    @Override
     public ExperimentResult printSummary() {
-        return printSummary(ConsoleText.standardOutput());
+        return super.printSummary();
     }
 
-    /** Like {@link #printSummary()}, to this stream. */
+    @Override
     public ExperimentResult printSummary(PrintStream out) {
-        printHeading(out);
-        summary().print(out);
-        out.flush();
-        return this;
+        return super.printSummary(out);
     }
 
-    private Summary summary() {
-        return collector.summary(sweep, wallSeconds, Thresholds.none(), Summary.linesOf(this::printReplay));
-    }
-
-    private void printHeading(PrintStream out) {
-        output.printHeading(out);
-        SweepLines.differences(sweep.plan().cells().stream().map(Cell::scenario).toList())
-                .forEach(out::println);
-    }
-
-    /**
-     * Writes a self-contained HTML page with charts, or Markdown.
-     *
-     * @throws IllegalArgumentException if the name ends in neither {@code .html} nor {@code .md}, or the file cannot be written
-     */
+    @Override
     public ExperimentResult report(Path file) {
-        PageFile.write(
-                Origin.on(
-                        collector.page(sweep, Thresholds.none(), wallSeconds, "# run the Java method " + caller),
-                        sweep.plan().runtimeRevisions()),
-                file);
-        return this;
+        return super.report(file);
     }
 
-    /** Like {@link #report(Path)}. */
+    @Override
     public ExperimentResult report(String file) {
-        return report(Path.of(file));
+        return super.report(file);
     }
 
     /**
-     * Asserts that every run was checked, and that no check failed or remained undecided.
+     * Asserts that every run was checked and met the thresholds, and that no check failed or remained undecided.
      *
      * @throws AssertionError with the cells, seeds and violations, and the command that replays the first failure
      */
+    @Override
     public ExperimentResult assertPassed() {
-        CheckSummary.Counts runs = sweep.checks().runs();
-        if (runs.passed() < sweep.plan().runs()) {
-            throw new AssertionError(findings());
-        }
-        return this;
+        return super.assertPassed();
     }
 
-    /** Returns the overall verdict of all checks in all runs. */
+    /** Returns the overall verdict of all checks in all runs. It does not include the thresholds. */
     public CheckStatus status() {
         return sweep.checks().status();
     }
@@ -231,10 +138,48 @@ public final class ExperimentResult {
         return sweep;
     }
 
-    /** Returns the output of {@link #print()}. */
     @Override
-    public String toString() {
-        return text(this::print);
+    void printHeading(PrintStream out) {
+        output.printHeading(out);
+        SweepLines.differences(sweep.plan().cells().stream().map(Cell::scenario).toList())
+                .forEach(out::println);
+    }
+
+    @Override
+    Summary summary() {
+        return collector.summary(sweep, wallSeconds, thresholds, Summary.linesOf(this::printReplay));
+    }
+
+    @Override
+    void printDetails(PrintStream out) {
+        collector.print(out, sweep, wallSeconds);
+    }
+
+    @Override
+    Page page(String command) {
+        return collector.page(sweep, thresholds, wallSeconds, command);
+    }
+
+    @Override
+    int mainSections() {
+        return comparison == null ? 2 : 3;
+    }
+
+    @Override
+    Collection<Integer> runtimeRevisions() {
+        return sweep.plan().runtimeRevisions();
+    }
+
+    @Override
+    Optional<String> whyNotPassed() {
+        List<String> reasons = new ArrayList<>();
+        if (sweep.checks().runs().passed() < sweep.plan().runs() - sweep.leftOut()) {
+            reasons.add(findings());
+        }
+        if (!thresholds.areKept()) {
+            reasons.add(text(new Summary().thresholds(thresholds)::print).strip());
+        }
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", reasons));
     }
 
     /** Returns the verdict, the runs that did not pass, and the command that replays the first failure. */
@@ -262,9 +207,5 @@ public final class ExperimentResult {
             SweepLines.replay(capsule, arguments -> CommandForm.forProtocol(protocol, arguments))
                     .forEach(out::println);
         });
-    }
-
-    private static String text(Consumer<PrintStream> printer) {
-        return String.join(System.lineSeparator(), Summary.linesOf(printer)).stripTrailing();
     }
 }

@@ -10,6 +10,7 @@ import dev.lockstep.sweep.ComputedAxis;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepParameter;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -60,20 +61,26 @@ record Grid(Scenario base, List<Parameter> parameters, List<Arm> arms) {
 
     /** Validates the scenario of every cell. */
     SweepExecution prepare(Seeds seeds, int workers) {
-        return isComparison() ? comparison(seeds, workers) : sweep(seeds, workers);
+        return isComparison()
+                ? comparison(seeds, workers)
+                : sweep(ScenarioTree.of(base), seeds, workers).prepare();
     }
 
-    private SweepExecution sweep(Seeds seeds, int workers) {
-        Sweep sweep = Sweep.of(ScenarioTree.of(base)).seeds(seeds).parallel(workers);
+    /** Returns the sweep of a grid without arms; {@code tree} is its base scenario. */
+    Sweep sweep(ScenarioTree tree, Seeds seeds, int workers) {
+        Sweep sweep = Sweep.of(tree).seeds(seeds).parallel(workers);
         for (Parameter parameter : parameters) {
             ComputedAxis computed = parameter.computed();
-            if (computed == null) {
+            if (parameter.isRange()) {
+                sweep.parameter(
+                        SweepParameter.of(parameter.name(), parameter.axis().values()));
+            } else if (computed == null) {
                 sweep.axis(parameter.axis());
             } else {
                 sweep.axis(computed);
             }
         }
-        return sweep.prepare();
+        return sweep;
     }
 
     private SweepExecution comparison(Seeds seeds, int workers) {

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.ComputedAxis;
 import dev.lockstep.sweep.Redaction;
+import dev.lockstep.sweep.SweepParameter;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,12 +25,22 @@ import org.jspecify.annotations.Nullable;
  * @param axis its name and values
  * @param computed the functions that apply the values; null if the name is the path of a field
  * @param shortTexts the labels of cells, which may be abbreviated or redacted, by the full {@link #text} of their values
+ * @param isRange whether the only value of the axis is a range for a design to sample
  */
-record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String> shortTexts) {
+record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String> shortTexts, boolean isRange) {
 
     static Parameter ofField(String path, List<?> values) {
         Axis axis = axis(path, values.stream().map(Parameter::text).toList());
-        return new Parameter(axis, null, Redaction.labels(axis));
+        return new Parameter(axis, null, Redaction.labels(axis), false);
+    }
+
+    static Parameter ofRange(String path, Object low, Object high) {
+        Axis axis = axis(path, List.of(text(low) + ".." + text(high)));
+        if (SweepParameter.of(path, axis.values()).range() == null) {
+            throw new IllegalArgumentException(
+                    path + "=" + axis.values().get(0) + " must be a range of numbers, durations or sizes");
+        }
+        return new Parameter(axis, null, Map.of(), true);
     }
 
     static <T> Parameter ofFunction(
@@ -45,7 +56,7 @@ record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String>
             T value = values.get(i);
             changes.put(texts.get(i), scenario -> change.apply(scenario, value));
         }
-        return new Parameter(axis, new ComputedAxis(label, changes), shortTexts);
+        return new Parameter(axis, new ComputedAxis(label, changes), shortTexts, false);
     }
 
     /** Names each record by the fields in which it differs from another value, because options have dozens of fields. */
@@ -119,6 +130,6 @@ record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String>
 
     /** Returns whether this parameter sets a field to one value for all cells. */
     boolean isFixedField() {
-        return computed == null && axis.values().size() == 1;
+        return computed == null && !isRange && axis.values().size() == 1;
     }
 }

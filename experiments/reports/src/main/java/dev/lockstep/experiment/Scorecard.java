@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -96,11 +97,17 @@ public final class Scorecard {
         return with(plan -> plan.real(true));
     }
 
-    /** Executes all runs, on all cores. A failed check is reported on standard error, and saved as a capsule. */
+    /**
+     * Executes all runs, on all cores. A failed check is reported on standard error, and saved as a capsule.
+     *
+     * @throws CancellationException if the thread is interrupted
+     */
     public Result run() {
         int workers = Runtime.getRuntime().availableProcessors();
-        return new Result(
-                ScorecardExecution.run(settings.get().build(), workers, ProgressListener.NONE, SweepSink.NONE));
+        ProgressListener progress = ProgressListener.both(
+                ProgressListener.cancellingWhen(Thread.currentThread()::isInterrupted),
+                new ConsoleProgress("scorecard"));
+        return new Result(ScorecardExecution.run(settings.get().build(), workers, progress, SweepSink.NONE));
     }
 
     private Scorecard with(UnaryOperator<ScorecardBuilder> change) {

@@ -1,6 +1,11 @@
 package dev.lockstep.experiment;
 
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Design;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.StoredSweep;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepExecution;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,6 +27,11 @@ final class Setup {
         CONTROL("control", setup -> !setup.control.isEmpty()),
         MEASURE("measure", setup -> !setup.metrics.isEmpty()),
         THRESHOLD("threshold", setup -> !setup.thresholds.isEmpty()),
+        VARY_BETWEEN("varyBetween", setup -> setup.grid.parameters().stream().anyMatch(Parameter::isRange)),
+        DESIGN("design", setup -> !setup.design.equals(Design.GRID)),
+        CONSTRAINT("constraint", setup -> !setup.constraints.isEmpty()),
+        UNTIL("until", setup -> setup.until != null),
+        RESUME("resume", setup -> setup.isResumed),
         PARALLEL("parallel", setup -> setup.workers != null),
         SAVE_TO("saveTo", setup -> setup.directory != null);
 
@@ -49,6 +59,13 @@ final class Setup {
     @Nullable
     Path directory;
 
+    boolean isResumed;
+    Design design = Design.GRID;
+    List<String> constraints = List.of();
+
+    @Nullable
+    String until;
+
     Setup(Grid grid) {
         this.grid = grid;
     }
@@ -61,6 +78,10 @@ final class Setup {
         copy.control = control;
         copy.workers = workers;
         copy.directory = directory;
+        copy.isResumed = isResumed;
+        copy.design = design;
+        copy.constraints = constraints;
+        copy.until = until;
         return copy;
     }
 
@@ -73,11 +94,34 @@ final class Setup {
         return Objects.requireNonNullElse(workers, Runtime.getRuntime().availableProcessors());
     }
 
+    /** Selects the cells by the design and the constraints, and validates their scenarios. */
+    SweepExecution prepare(Seeds runSeeds) {
+        if (grid.isComparison()) {
+            reject("compareWith", EnumSet.of(Setting.VARY_BETWEEN, Setting.DESIGN, Setting.CONSTRAINT, Setting.UNTIL));
+            return grid.prepare(runSeeds, workers());
+        }
+        if (Setting.VARY_BETWEEN.isSet.test(this) && design.kind() == Design.Kind.GRID) {
+            throw new IllegalArgumentException(
+                    "varyBetween requires a design that samples the range, such as design(Design.Kind.SOBOL, 40)");
+        }
+        ScenarioTree base = ScenarioTree.of(grid.base());
+        if (isResumed && directory != null) {
+            base = StoredSweep.resumedBase(directory, base);
+        }
+        Sweep sweep = grid.sweep(base, runSeeds, workers()).design(design).until(until);
+        constraints.forEach(sweep::constraint);
+        return sweep.prepare();
+    }
+
     /** Rejects every other setting, which {@code method} would ignore. */
     void requireOnly(String method, Setting... applied) {
         Set<Setting> others = EnumSet.allOf(Setting.class);
         others.removeAll(List.of(applied));
-        for (Setting setting : others) {
+        reject(method, others);
+    }
+
+    private void reject(String method, Set<Setting> settings) {
+        for (Setting setting : settings) {
             if (setting.isSet.test(this)) {
                 throw new IllegalArgumentException(
                         setting.method + " must not be combined with " + method + ", which cannot apply it");

@@ -94,6 +94,11 @@ public abstract class StudyResult<R extends StudyResult<R>> {
 
     abstract Optional<String> whyNotPassed();
 
+    /** Returns how many leading sections of the page have the main table and charts, which a {@link Study} shows. */
+    int mainSections() {
+        return 2;
+    }
+
     final Page page() {
         return page("# run the Java method " + caller);
     }
@@ -107,10 +112,14 @@ public abstract class StudyResult<R extends StudyResult<R>> {
         return (R) this;
     }
 
+    private static boolean isOwn(Class<?> type) {
+        return type.getPackageName().equals(StudyResult.class.getPackageName())
+                && type.getProtectionDomain().equals(StudyResult.class.getProtectionDomain());
+    }
+
     private static String caller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.dropWhile(frame -> frame.getDeclaringClass() != Experiment.class)
-                        .filter(frame -> frame.getDeclaringClass() != Experiment.class)
+                .walk(frames -> frames.filter(frame -> !isOwn(frame.getDeclaringClass()))
                         .findFirst())
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
                 .orElse("the experiment");

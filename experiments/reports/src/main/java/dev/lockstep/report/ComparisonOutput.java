@@ -91,7 +91,7 @@ public final class ComparisonOutput implements SweepOutput {
 
     @Override
     public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-        return ComparisonPage.of(report(), result, command, cost(result, wallSeconds));
+        return ComparisonPage.of(report(), result, thresholds, command, cost(result, wallSeconds));
     }
 
     /** Returns the differences over all runs completed so far. */

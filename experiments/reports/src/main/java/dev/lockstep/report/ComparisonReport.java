@@ -10,6 +10,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.NumericAxis;
+import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,12 +86,13 @@ public final class ComparisonReport {
     }
 
     /** Returns the page. It opens with charts, and uses labels instead of metric names. */
-    Page page(MetricRegistry metrics, Block banner, String command, Facts cost) {
+    Page page(MetricRegistry metrics, Block banner, Thresholds thresholds, String command, Facts cost) {
         List<String> measures = ArmCharts.measures(comparison);
         MetricLabels labels = new MetricLabels(metrics);
         ArmCharts charts = new ArmCharts(comparison, labels);
         ComparisonReport labelled = new ComparisonReport(comparison.renamed(labels::title), arm, smallest);
-        Report report = new Report("Side by side").banner(banner).findings(warnings());
+        Report report =
+                new Report("Side by side").banner(banner).findings(warnings()).thresholds(thresholds);
         report.charts(() -> Report.inGrid(charts.charts()))
                 .charts(charts::notes)
                 .section("Findings");

@@ -40,6 +40,8 @@ final class Report {
 
     static final String RESULT = "Result";
     static final String CHECKS = "Checks";
+    static final String UNDECIDED = "Undecided checks";
+    static final String REPRODUCTION = "Run it again";
 
     private final List<String> text = new ArrayList<>();
     private final List<Block> opening = new ArrayList<>();
@@ -257,7 +259,7 @@ final class Report {
         });
         List<Block> last = new ArrayList<>(closing);
         last.add(0, new Preformatted("sh", command));
-        all.add(new Section("Run it again", last));
+        all.add(new Section(REPRODUCTION, last));
         return new Page(title, subtitle.strip(), all);
     }
 }

@@ -24,12 +24,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The report on a saturation search: the highest offered load that a system sustains. */
 public final class SaturationReport {
+
+    static final String NO_LOAD = "NO LOAD MEETS THE BOUNDS";
+    static final String AT_LIMIT = "capacity not found: the search reached its upper limit";
 
     private static final ChartAxis OFFERED = ChartAxis.linear("offered load", "operations/s");
     private static final double PERCENT = 100;
@@ -50,14 +54,26 @@ public final class SaturationReport {
     @Internal
     public Summary summary() {
         Summary summary = new Summary().results(TextWriter.lines(findings()));
-        long unmet =
-                result.seeds().stream().filter(seed -> seed.keptRate() == null).count();
-        return unmet == 0
-                ? summary
-                : summary.verdict(new Verdict(
-                        Tone.BAD,
-                        "NO LOAD MEETS THE BOUNDS with " + unmet + " of "
-                                + ReportNumbers.counted(result.seeds().size(), "seed")));
+        verdict().ifPresent(summary::verdict);
+        return summary;
+    }
+
+    /** Returns why the search has no saturation point; empty if it has one. */
+    Optional<Verdict> verdict() {
+        String ofSeeds = " of " + ReportNumbers.counted(result.seeds().size(), "seed");
+        if (result.seedsWithoutLoad() > 0) {
+            return Optional.of(new Verdict(Tone.BAD, NO_LOAD + " with " + result.seedsWithoutLoad() + ofSeeds));
+        }
+        return result.seedsAtLimit() == 0
+                ? Optional.empty()
+                : Optional.of(new Verdict(Tone.WARNING, AT_LIMIT + " with " + result.seedsAtLimit() + ofSeeds));
+    }
+
+    /** Returns the highest throughput at any load of the curve, or null. */
+    @Nullable
+    Estimate peakThroughput() {
+        LoadPoint highest = highest();
+        return highest == null ? null : throughput(highest);
     }
 
     /** Prints throughput and latency at each offered load, and the saturation point. */
@@ -67,6 +83,7 @@ public final class SaturationReport {
 
     Report content() {
         Report report = new Report(Report.RESULT).table(table()).gap().findings(findings());
+        verdict().ifPresent(report::banner);
         if (!result.curve().isEmpty()) {
             report.section("Saturation").pageOnly(this::throughputChart).pageOnly(this::latencyChart);
             report.section("Utilization").pageOnly(this::useChart);
@@ -86,8 +103,11 @@ public final class SaturationReport {
         facts.add(new Fact(
                 "runs",
                 runs() + " of " + seconds() + " virtual each, seeds "
-                        + result.plan().seeds() + "; the saturation point is located to within "
-                        + ChartStyle.percent(result.plan().precision())));
+                        + result.plan().seeds()
+                        + (result.rate() == null
+                                ? ""
+                                : "; the saturation point is located to within "
+                                        + ChartStyle.percent(result.plan().precision()))));
         return new Facts(facts);
     }
 
@@ -98,7 +118,7 @@ public final class SaturationReport {
         json.put("bounds", result.plan().bounds());
         json.put("precision", result.plan().precision());
         json.put("saturation", result.rate());
-        json.put("throughputMax", highest() == null ? null : throughput(highest()));
+        json.put("throughputMax", peakThroughput());
         json.put("throughputOptimal", optimal() == null ? null : throughput(optimal()));
         json.put("throughputSustainable", optimal() == null ? null : sustained(optimal()));
         json.put("seeds", result.seeds());
@@ -107,7 +127,7 @@ public final class SaturationReport {
     }
 
     /** Returns a row for each offered load. */
-    private TextTable table() {
+    TextTable table() {
         TextTable table = new TextTable()
                 .figures(
                         "offered, op/s",
@@ -208,7 +228,7 @@ public final class SaturationReport {
     }
 
     /** Describes resource utilization at the highest load that meets the bounds with most seeds. */
-    private String busiest() {
+    String busiest() {
         LoadPoint point = result.curve().stream()
                 .filter(one -> 2 * one.kept() > one.runs())
                 .reduce((lower, higher) -> higher)
@@ -238,7 +258,7 @@ public final class SaturationReport {
     }
 
     /** Formats a rate, without decimals from 100 operations per second. */
-    private static String rate(double perSecond) {
+    static String rate(double perSecond) {
         return perSecond < 100 ? ReportNumbers.of(perSecond) : ReportNumbers.integer(Math.round(perSecond));
     }
 
@@ -246,7 +266,7 @@ public final class SaturationReport {
         return estimate == null ? 0 : estimate.mean();
     }
 
-    private static String text(@Nullable Estimate estimate, double factor, int digits, String unit) {
+    static String text(@Nullable Estimate estimate, double factor, int digits, String unit) {
         if (estimate == null) {
             return "";
         }
@@ -296,7 +316,7 @@ public final class SaturationReport {
                 marks());
     }
 
-    private Series series(String name, String measure, double factor) {
+    Series series(String name, String measure, double factor) {
         List<Point> points = new ArrayList<>();
         for (LoadPoint load : result.curve()) {
             Estimate estimate = load.measures().get(measure);

@@ -81,12 +81,16 @@ public final class Summary {
         return this;
     }
 
+    /** Returns the verdicts, the worst first. */
+    public List<Verdict> verdicts() {
+        return verdicts.stream()
+                .sorted(Comparator.comparing(verdict -> WORST_FIRST.indexOf(verdict.tone())))
+                .toList();
+    }
+
     /** Returns the lines. */
     public List<String> lines() {
-        List<String> opening = verdicts.stream()
-                .sorted(Comparator.comparing(verdict -> WORST_FIRST.indexOf(verdict.tone())))
-                .map(Verdict::text)
-                .toList();
+        List<String> opening = verdicts().stream().map(Verdict::text).toList();
         return withSingleGaps(Stream.of(List.of(""), opening, findings, results)
                 .flatMap(List::stream)
                 .toList());

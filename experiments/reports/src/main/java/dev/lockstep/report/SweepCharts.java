@@ -78,7 +78,7 @@ final class SweepCharts {
                     .filter(cell -> cell.measures().containsKey(measure))
                     .toList();
             if (!cells.isEmpty()) {
-                blocks.add(CellNames.isGrid(result.plan()) ? chart(measure, cells) : points(measure, cells));
+                blocks.add(chart(measure, cells));
                 heatMap(measure).ifPresent(maps::add);
                 cells.forEach(cell ->
                         marks.add(labels.title(measure), CellNames.text(cell.cell(), axes), estimate(cell, measure)));
@@ -93,7 +93,11 @@ final class SweepCharts {
         return all;
     }
 
-    private Block chart(String measure, List<CellResult> cells) {
+    /** Returns the main chart of a metric, over cells that all have a value. */
+    Block chart(String measure, List<CellResult> cells) {
+        if (!CellNames.isGrid(result.plan())) {
+            return points(measure, cells);
+        }
         if (over != null) {
             return lines(measure, cells, over);
         }

@@ -11,6 +11,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,16 @@ public final class SweepCollector {
                 firstCapsule = file;
             }
         }
+    }
+
+    /** Adds a run, and evaluates it against the thresholds. */
+    public void completed(SweepRun run, Thresholds thresholds) {
+        completed(run);
+        thresholds.addSimulated(
+                run.cell().scenario(),
+                run.result(),
+                Map.of(),
+                run.cell().text() + ", seed " + run.result().seed());
     }
 
     /** Returns the capsule of the first failed run in grid order. */

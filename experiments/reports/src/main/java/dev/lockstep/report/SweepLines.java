@@ -190,7 +190,7 @@ public final class SweepLines {
         first.add(Verdicts.table(checks));
         sections.set(0, new Section(sections.get(0).heading(), first));
         if (!undecided.isEmpty()) {
-            sections.add(1, Section.of("Undecided checks", new Prose(String.join("\n", undecided))));
+            sections.add(1, Section.of(Report.UNDECIDED, new Prose(String.join("\n", undecided))));
         }
         return new Page(page.title(), page.subtitle(), sections);
     }

@@ -7,12 +7,14 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.sweep.UndecidedRun;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -45,14 +47,33 @@ public final class UndecidedRuns implements SweepSink {
     }
 
     @Override
-    public synchronized void completed(SweepRun run) {
+    public void completed(SweepRun run) {
+        add("", run.cell(), run);
+    }
+
+    /** Returns the sink for the search in one cell of a grid. Notes and undecided runs then name that cell. */
+    @Internal
+    public SweepSink within(Cell outer) {
+        return run -> {
+            Cell inner = run.cell();
+            Map<String, String> parameters = new LinkedHashMap<>(outer.parameters());
+            parameters.putAll(inner.parameters());
+            add(outer.text(), new Cell(outer.index(), parameters, inner.scenario(), inner.scenarioHash()), run);
+        };
+    }
+
+    /** Returns whether every run was checked, and passed. */
+    boolean allPassed() {
+        return checks.runs().passed() == checks.runs().total();
+    }
+
+    private synchronized void add(String group, Cell cell, SweepRun run) {
         next.completed(run);
-        noteCounts.add("", run.cell().scenario(), run.result());
+        noteCounts.add(group, cell.scenario(), run.result());
         checks = checks.plus(run.result().checks());
         if (run.result().held() && !run.result().isDecided()) {
 
-            first.add(new UndecidedRun(
-                    run.cell(), run.result().seed(), run.result().undecided()));
+            first.add(new UndecidedRun(cell, run.result().seed(), run.result().undecided()));
             first.sort(ORDER);
             if (first.size() > MAX_LISTED) {
                 first.remove(MAX_LISTED);

@@ -2,6 +2,7 @@ package dev.lockstep.execution;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.node.Internal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -196,6 +197,13 @@ public final class OrderedExecutor<T> implements AutoCloseable {
     public void closeAndWait() {
         shutDown();
         threads.forEach(Uninterruptibles::joinUninterruptibly);
+    }
+
+    /** Discards all pending tasks, interrupts the running ones, and waits for them to end. */
+    @Internal
+    public void interruptAndWait() {
+        close();
+        closeAndWait();
     }
 
     /** Discards all pending tasks and interrupts the running ones, without waiting for them. */

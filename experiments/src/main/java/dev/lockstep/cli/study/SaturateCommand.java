@@ -79,7 +79,7 @@ public final class SaturateCommand extends Subcommand {
     @Option(
             names = "--most",
             paramLabel = "RATE",
-            defaultValue = "1000000",
+            defaultValue = "" + SaturationPlan.DEFAULT_MAX_RATE,
             description = "Upper limit of the search, in operations per second. Default: ${DEFAULT-VALUE}.")
     private double most;
 
@@ -101,7 +101,7 @@ public final class SaturateCommand extends Subcommand {
             UndecidedRuns undecided = new UndecidedRuns(recorder);
             Saturation result = search(plan, runsAtOnce, undecided);
             print(result, undecided);
-            return result.seeds().stream().anyMatch(seed -> seed.keptRate() == null) ? ExitCode.FAILED : ExitCode.HELD;
+            return result.seedsWithoutLoad() > 0 ? ExitCode.FAILED : ExitCode.HELD;
         } catch (SaturationFailedException e) {
             return fail(e);
         }

@@ -26,7 +26,6 @@ import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a sweep on the command line: shows progress, saves the runs and reports the results. */
@@ -121,33 +120,15 @@ final class SweepSession {
                 return run(run -> follow(run, recorder, progress), progress);
             }
             try (SweepFolder files = SweepFolder.open(session.outputLock(folder), execution.plan(), isResumed)) {
-                if (isResumed) {
-                    execution.goingOnFrom(files.kept());
-                    session.status("resumed      after " + files.kept().count() + " runs saved in " + folder);
-                }
-                files.useVersionsOf(execution);
+                SweepSink sink =
+                        files.saving(execution, isResumed, session::status, run -> follow(run, recorder, progress));
                 ShardThresholds.write(
                         folder,
                         execution.plan(),
                         thresholds.outcomes().stream()
                                 .map(ThresholdOutcome::threshold)
                                 .toList());
-                SweepResult result = run(
-                        new SweepSink() {
-                            @Override
-                            public void ended(SweepRun run) {
-                                files.ended(run);
-                            }
-
-                            @Override
-                            public void completed(SweepRun run) {
-                                // write the capsule before the row, so that a saved run has its capsule even if the
-                                // process dies
-                                follow(run, recorder, progress);
-                                files.completed(run);
-                            }
-                        },
-                        progress);
+                SweepResult result = run(sink, progress);
                 files.finish(result, output.columns());
                 execution.versionNotes().forEach(session.err()::println);
                 output.saved(folder);
@@ -180,12 +161,7 @@ final class SweepSession {
                                     run.cell().scenario(), run.cell().parameters(), real),
                             () -> recorder.completed(run));
         }
-        collector.completed(run);
-        thresholds.addSimulated(
-                run.cell().scenario(),
-                run.result(),
-                Map.of(),
-                run.cell().text() + ", seed " + run.result().seed());
+        collector.completed(run, thresholds);
         events += run.result().events();
         progress.ended(run.index() + 1L, execution.plan().runs(), events);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.analysis;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellStopping;
 import dev.lockstep.sweep.MetricSample;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * exhausted.
  */
 public final class Precision implements CellStopping {
+
+    /** The fewest seeds with which a cell stops. */
+    @Internal
+    public static final int MIN_SEEDS = SequentialInterval.MIN_SAMPLE_SIZE;
 
     private static final Pattern FORM = Pattern.compile("([A-Za-z][\\w.]*)[\\s\\p{Z}]*(?:\u00b1|\\+/?-)(.*)");
     private static final double PERCENT = 100;

@@ -8,6 +8,7 @@ import dev.lockstep.sweep.SweepSink;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.DoubleStream;
 
 /** Measures a system with all seeds at offered loads from 25% to 150% of its saturation rate. */
@@ -57,6 +58,9 @@ final class LoadCurve {
                     }
                     passing[point] += Probe.violated(plan, run).isEmpty() ? 1 : 0;
                 });
+        if (!result.isComplete()) {
+            throw new CancellationException("interrupted while measuring the load curve");
+        }
         List<LoadPoint> points = new ArrayList<>();
         for (int point = 0; point < rates.length; point++) {
             CellResult cell = result.cells().get(point);

@@ -1,7 +1,10 @@
 package dev.lockstep.saturation;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,5 +25,27 @@ public record Saturation(
     public Saturation {
         seeds = List.copyOf(seeds);
         curve = List.copyOf(curve);
+    }
+
+    /** Returns the number of seeds with which no load meets the bounds. */
+    @Internal
+    public long seedsWithoutLoad() {
+        return seeds.stream().filter(seed -> seed.keptRate() == null).count();
+    }
+
+    /** Returns the number of seeds with which the bounds are still met at the upper limit. */
+    @Internal
+    public long seedsAtLimit() {
+        return seeds.stream().filter(seed -> seed.brokenRate() == null).count();
+    }
+
+    /** Returns the lowest of the seeds' passing rates, up to the limit of the search; empty if a seed has none. */
+    @Internal
+    public OptionalDouble sustainedRate() {
+        return seedsWithoutLoad() > 0
+                ? OptionalDouble.empty()
+                : seeds.stream()
+                        .mapToDouble(seed -> Math.min(plan.mostRate(), Objects.requireNonNull(seed.keptRate())))
+                        .min();
     }
 }

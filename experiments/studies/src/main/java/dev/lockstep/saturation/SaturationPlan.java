@@ -3,6 +3,7 @@ package dev.lockstep.saturation;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
@@ -24,6 +25,14 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
 
     /** The default success bound, which requires nearly all requests to succeed, apart from those in flight. */
     public static final String MOST_SUCCEED = "succeeded>=95%";
+
+    /** The default of {@link #precision}. */
+    @Internal
+    public static final double DEFAULT_PRECISION = 0.02;
+
+    /** The default of {@link #mostRate}. */
+    @Internal
+    public static final int DEFAULT_MAX_RATE = 1_000_000;
 
     /** The lower limit of the search, as a fraction of the starting rate. */
     private static final double MIN_RATE_FRACTION = 1.0 / 4_096;

@@ -60,17 +60,8 @@ public final class ScorecardExecution {
         }
         List<Callable<Trial>> trials = trials();
         int total = trials.size() + (plan.isReal() ? columns.size() : 0);
-        int done = 0;
-        try (OrderedExecutor<Trial> pool = new OrderedExecutor<>("scorecard-worker", workers)) {
-            Iterator<Callable<Trial>> next = trials.iterator();
-            while (done < trials.size()) {
-                while (next.hasNext() && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
-                    pool.submit(next.next());
-                }
-                add(pool.take());
-                progress.reached(++done, total, events);
-            }
-        }
+        runInParallel(trials, workers, progress, total);
+        int done = trials.size();
         for (Contender contender : plan.isReal() ? plan.contenders() : List.<Contender>of()) {
             Trial trial = new Trial(contender, plan.seeds().at(0));
             checks = checks.plus(RealTimeLock.exclusively(() -> {}, () -> RealExperiment.run(plan, trial)));
@@ -89,6 +80,22 @@ public final class ScorecardExecution {
                 List.copyOf(notes),
                 runNotes,
                 HexFormat.of().toHexDigits(fingerprint));
+    }
+
+    private void runInParallel(List<Callable<Trial>> trials, int workers, ProgressListener progress, int total) {
+        OrderedExecutor<Trial> pool = new OrderedExecutor<>("scorecard-worker", workers);
+        try {
+            Iterator<Callable<Trial>> next = trials.iterator();
+            for (int done = 1; done <= trials.size(); done++) {
+                while (next.hasNext() && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
+                    pool.submit(next.next());
+                }
+                add(pool.take());
+                progress.reached(done, total, events);
+            }
+        } finally {
+            pool.interruptAndWait();
+        }
     }
 
     private List<Callable<Trial>> trials() {

@@ -73,6 +73,11 @@ final class CellSource {
      * @throws InvalidInputException if the path of an assignment cannot be resolved
      */
     ScenarioFields fields(List<String> assignments) {
+        List<String> ofFields = assignments.stream().filter(this::isOfField).toList();
+        if (ofFields.size() < assignments.size()) {
+            return new CellSource(ComputedAxis.apply(computed, base, assignments), experiment, List.of())
+                    .fields(ofFields);
+        }
         List<String> protocolAssignments = assignments.stream()
                 .filter(assignment -> assignment.startsWith("protocol="))
                 .toList();
@@ -132,10 +137,14 @@ final class CellSource {
         }
     }
 
+    private boolean isOfField(String assignment) {
+        return computed.stream().noneMatch(axis -> axis.owns(assignment));
+    }
+
     private List<String> scenarioAssignments(List<String> assignments) {
         return assignments.stream()
                 .filter(assignment -> experiment == null || !ExperimentParameters.isAssignment(assignment))
-                .filter(assignment -> computed.stream().noneMatch(axis -> axis.owns(assignment)))
+                .filter(this::isOfField)
                 .toList();
     }
 }

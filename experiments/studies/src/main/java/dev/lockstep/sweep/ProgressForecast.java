@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.store.ShellWords;
@@ -43,6 +44,7 @@ public final class ProgressForecast implements AutoCloseable {
     /** The latest two thirds of the time. The start is not typical: the code is cold, and the load has not begun. */
     private final Deque<Sample> samples = new ArrayDeque<>(List.of(new Sample(0, 0, Long.MAX_VALUE)));
 
+    private final Thread ticker = new Thread(this::tickUntilClosed, "progress-forecast");
     private final long runs;
     private long endedRuns;
     private long endedEvents;
@@ -63,9 +65,8 @@ public final class ProgressForecast implements AutoCloseable {
     public static ProgressForecast start(long runs, Consumer<String> out) {
         long startNanos = System.nanoTime();
         ProgressForecast forecast = new ProgressForecast(runs, out, () -> (System.nanoTime() - startNanos) / 1e9);
-        Thread thread = new Thread(forecast::tickUntilClosed, "progress-forecast");
-        thread.setDaemon(true);
-        thread.start();
+        forecast.ticker.setDaemon(true);
+        forecast.ticker.start();
         return forecast;
     }
 
@@ -173,8 +174,9 @@ public final class ProgressForecast implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         closed.countDown();
+        Uninterruptibles.joinUninterruptibly(ticker);
     }
 
     /** The position of one run in progress. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +169,33 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
                     "--resume requires the same sweep as in " + directory + ", but " + String.join("; ", changes));
         }
         return directory;
+    }
+
+    /**
+     * Returns the sink for an execution that saves its runs here. Each run goes to {@code first} before its row is written, so that
+     * a saved run has its capsule even if the process dies.
+     *
+     * @param isResumed whether the execution continues from the stored runs, whose number {@code status} then receives
+     */
+    @Internal
+    public SweepSink saving(SweepExecution execution, boolean isResumed, Consumer<String> status, SweepSink first) {
+        if (isResumed) {
+            execution.goingOnFrom(kept);
+            status.accept("resumed      after " + kept.count() + " runs saved in " + directory);
+        }
+        useVersionsOf(execution);
+        return new SweepSink() {
+            @Override
+            public void ended(SweepRun run) {
+                SweepFolder.this.ended(run);
+            }
+
+            @Override
+            public void completed(SweepRun run) {
+                first.completed(run);
+                SweepFolder.this.completed(run);
+            }
+        };
     }
 
     /** Labels each row with the version that executed its run, which for merged shards may not be this one. */

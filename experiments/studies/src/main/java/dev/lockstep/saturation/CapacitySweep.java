@@ -1,0 +1,97 @@
+package dev.lockstep.saturation;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.engine.ClusterMemory;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.SweepSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Runs a {@link SaturationSearch} in each cell of a grid, once. A failed check ends only the search of its cell. */
+@Internal
+public final class CapacitySweep {
+
+    private final List<Cell> cells;
+    private final List<SaturationPlan> plans;
+    private final AtomicInteger endedCells = new AtomicInteger();
+    private final AtomicInteger endedRuns = new AtomicInteger();
+    private volatile boolean isOver;
+
+    /**
+     * Validates the search of every cell.
+     *
+     * @throws InvalidInputException for the first invalid cell
+     */
+    public CapacitySweep(List<Cell> cells, Function<Scenario, SaturationPlan> planner) {
+        this.cells = List.copyOf(cells);
+        this.plans = cells.stream()
+                .map(cell -> naming(cell, () -> planner.apply(cell.scenario())))
+                .toList();
+        cells.forEach(cell -> new ClusterMemory(cell.scenario()).require());
+    }
+
+    /**
+     * Returns the outcome of each cell, in grid order. The callbacks are called concurrently.
+     *
+     * @param workers the maximum number of concurrent runs
+     * @param progress frequently receives how much is done
+     * @param sinks supplies the sink for the runs of a cell
+     * @throws CancellationException if the thread is interrupted
+     */
+    public List<CellCapacity> run(int workers, Consumer<String> progress, Function<Cell, SweepSink> sinks) {
+        ProgressListener listener = ProgressListener.both(
+                ProgressListener.cancellingWhen(() -> isOver),
+                ProgressListener.polling(() -> progress.accept(
+                        endedCells + " of " + cells.size() + " searches done, " + endedRuns + " runs")));
+        // cells come first, because most runs of one search depend on the previous run
+        int cellsAtOnce = Math.min(workers, cells.size());
+        OrderedExecutor<CellCapacity> pool = new OrderedExecutor<>("capacity-worker", cellsAtOnce);
+        try {
+            for (Cell cell : cells) {
+                pool.submit(() -> search(cell, workers / cellsAtOnce, listener, sinks.apply(cell)));
+            }
+            List<CellCapacity> found = new ArrayList<>();
+            while (pool.pending() > 0) {
+                found.add(pool.take());
+            }
+            return found;
+        } finally {
+            isOver = true;
+            pool.interruptAndWait();
+        }
+    }
+
+    private CellCapacity search(Cell cell, int workers, ProgressListener listener, SweepSink sink) {
+        AtomicInteger undecided = new AtomicInteger();
+        SaturationSearch search = new SaturationSearch(plans.get(cell.index()), workers, listener, run -> {
+            sink.completed(run);
+            endedRuns.incrementAndGet();
+            undecided.addAndGet(run.result().isDecided() ? 0 : 1);
+        });
+        try {
+            return new CellCapacity(cell, naming(cell, search::run), null, undecided.get());
+        } catch (SaturationFailedException failure) {
+            return new CellCapacity(cell, null, failure, undecided.get());
+        } finally {
+            endedCells.incrementAndGet();
+        }
+    }
+
+    /** Adds the name of the cell to an input error. */
+    private static <T> T naming(Cell cell, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (InvalidInputException e) {
+            throw cell.parameters().isEmpty() ? e : new InvalidInputException(cell.text() + ": " + e.getMessage(), e);
+        }
+    }
+}

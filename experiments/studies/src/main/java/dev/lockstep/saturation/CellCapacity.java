@@ -1,0 +1,37 @@
+package dev.lockstep.saturation;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Estimate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of the saturation search in one cell.
+ *
+ * @param saturation null if a check failed
+ * @param failure null unless a check failed
+ * @param undecided the number of runs with an undecided check
+ */
+@Internal
+public record CellCapacity(
+        Cell cell,
+        @Nullable Saturation saturation,
+        @Nullable SaturationFailedException failure,
+        int undecided) {
+
+    /** Returns the capacity, or null if a check failed or some seed has no saturation point. */
+    public @Nullable Estimate rate() {
+        return saturation == null ? null : saturation.rate();
+    }
+
+    /** Returns whether no check failed, and some load meets the bounds with every seed. */
+    public boolean sustainsLoad() {
+        return saturation != null && saturation.seedsWithoutLoad() == 0;
+    }
+
+    /** Returns the results around the capacity; empty if there is none. */
+    public List<LoadPoint> curve() {
+        return saturation == null ? List.of() : saturation.curve();
+    }
+}
