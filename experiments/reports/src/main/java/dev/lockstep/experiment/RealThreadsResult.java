@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  */
 public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
 
+    private static final CellFilter<RealCell> FILTER = new CellFilter<>(RealCell::cell);
+
     private final Grid grid;
     private final List<RealCell> cells;
     private final MetricRegistry registry;
@@ -147,14 +149,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
          * @throws IllegalArgumentException if no cell matches
          */
         public Selection where(String parameter, Object value) {
-            String text = grid.text(parameter, value);
-            List<RealCell> matching = selected.stream()
-                    .filter(cell -> text.equals(cell.cell().parameters().get(parameter)))
-                    .toList();
-            if (matching.isEmpty()) {
-                throw new IllegalArgumentException(parameter + "=" + text + " must match one of the cells " + this);
-            }
-            return new Selection(matching);
+            return new Selection(FILTER.where(selected, grid, parameter, value));
         }
 
         /** Selects the cells of an arm. */
@@ -218,11 +213,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
         }
 
         private RealCell single() {
-            if (selected.size() > 1) {
-                throw new IllegalStateException(
-                        selected.size() + " cells are selected (" + this + "): choose one with where or arm");
-            }
-            return selected.get(0);
+            return FILTER.single(selected);
         }
 
         private RealCell passed() {

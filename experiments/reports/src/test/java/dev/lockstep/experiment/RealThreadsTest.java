@@ -86,7 +86,7 @@ class RealThreadsTest {
                         .orElseThrow());
         assertThatThrownBy(() -> cell.simulated(Metrics.THREADS)).hasMessageContaining("0 of 1 simulated runs");
         assertThatThrownBy(() -> result.estimate(Metrics.THREADS)).hasMessageContaining("4 cells are selected");
-        assertThatThrownBy(() -> result.where("nodes", 7)).hasMessageContaining("nodes=7 must match");
+        assertThatThrownBy(() -> result.where("nodes", 7)).hasMessageContaining("nodes=7 must be one of");
         result.report(directory.resolve("real.html"));
         assertThat(directory.resolve("real.html")).content().contains("virtual time", cell + ", seed 1");
     }
