@@ -39,13 +39,21 @@ final class SweepRunner {
     private final Thresholds thresholds;
 
     SweepRunner(Setup setup) {
-        Seeds seeds = setup.seedsOrFirst(10);
-        requireConsistent(setup, seeds);
+        this(setup, prepare(setup));
+    }
+
+    SweepRunner(Setup setup, SweepExecution execution) {
         this.setup = setup;
-        this.execution = setup.prepare(seeds);
+        this.execution = execution;
         MetricRegistry known = execution.plan().metrics();
         setup.metrics.forEach(known::require);
         this.thresholds = Thresholds.parse("threshold", setup.thresholds, known);
+    }
+
+    private static SweepExecution prepare(Setup setup) {
+        Seeds seeds = setup.seedsOrFirst(10);
+        requireConsistent(setup, seeds);
+        return setup.prepare(seeds);
     }
 
     private static void requireConsistent(Setup setup, Seeds seeds) {
@@ -86,7 +94,7 @@ final class SweepRunner {
         return run(new GridOutput(execution, metrics, analysis), analysis::differences);
     }
 
-    private ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
+    ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
         SweepPlan plan = execution.plan();
         execution.reportingCost(System.err::println, false).preparing(thresholds::prepare);
         Path capsules = setup.directory == null

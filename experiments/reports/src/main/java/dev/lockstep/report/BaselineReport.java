@@ -274,7 +274,8 @@ public final class BaselineReport {
     }
 
     /** Returns whether a metric is worse on average, but not significantly, or could not be measured reliably. */
-    private boolean isInconclusive() {
+    @Internal
+    public boolean isInconclusive() {
         return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty() || hasInterference() || hasUnratedMetrics();
     }
 

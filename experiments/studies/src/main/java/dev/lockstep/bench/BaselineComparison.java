@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Compares new runs with the baseline runs that have the same case name and seed. Unchanged code produces identical
@@ -23,6 +25,8 @@ public final class BaselineComparison implements SweepSink {
 
     private final Baseline baseline;
     private final double threshold;
+    private final Predicate<String> isCompared;
+    private final ToIntFunction<Cell> caseIndex;
     private final List<Map<Long, BaselineRun>> runs = new ArrayList<>();
     private final Map<Integer, MetricRegistry> metrics = new TreeMap<>();
 
@@ -32,6 +36,12 @@ public final class BaselineComparison implements SweepSink {
      * @param threshold the tolerated relative regression of a metric, in [0, 1)
      */
     public BaselineComparison(Baseline baseline, double threshold) {
+        this(baseline, threshold, metric -> true, cell -> caseOf(baseline, cell));
+    }
+
+    /** Compares only some metrics, and skips the cells whose case index is negative. */
+    BaselineComparison(
+            Baseline baseline, double threshold, Predicate<String> isCompared, ToIntFunction<Cell> caseIndex) {
         if (!(threshold >= 0 && threshold < 1)) {
             throw new InvalidInputException("threshold=" + threshold + " must be at least 0% and below 100%");
         }
@@ -39,13 +49,15 @@ public final class BaselineComparison implements SweepSink {
                 .ifPresent(jdk -> jdk.requireSameFeature("the baseline", "save a baseline on this one"));
         this.baseline = baseline;
         this.threshold = threshold;
+        this.isCompared = isCompared;
+        this.caseIndex = caseIndex;
         baseline.cases().forEach(one -> runs.add(new TreeMap<>()));
     }
 
     @Override
     public void completed(SweepRun run) {
-        int index = caseOf(run.cell());
-        if (index >= runs.size()) {
+        int index = caseIndex.applyAsInt(run.cell());
+        if (index < 0 || index >= runs.size()) {
             return;
         }
         // a case that was added to the suite must not replace the one whose position it has
@@ -62,7 +74,7 @@ public final class BaselineComparison implements SweepSink {
      * Returns the index of the case named like a cell's scenario, or the cell's index if the name is unknown or
      * ambiguous.
      */
-    private int caseOf(Cell cell) {
+    private static int caseOf(Baseline baseline, Cell cell) {
         List<String> names = baseline.cases().stream().map(BaselineCase::name).toList();
         String name = cell.scenario().name();
         return Collections.frequency(names, name) == 1 ? names.indexOf(name) : cell.index();
@@ -98,8 +110,12 @@ public final class BaselineComparison implements SweepSink {
                 pairs.size(),
                 same,
                 newlyFailed,
-                compared.changes(),
-                compared.notes(),
+                compared.changes().stream()
+                        .filter(change -> isCompared.test(change.difference().measure()))
+                        .toList(),
+                compared.notes().stream()
+                        .filter(note -> isCompared.test(note.measure()))
+                        .toList(),
                 before.runs().size() - pairs.size());
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +56,21 @@ public final class BaselineRecorder implements SweepSink {
      * @param costs the CPU cost of simulating the cases; null if it was not measured
      */
     public Baseline baseline(@Nullable Costs costs) {
+        return baseline(costs, cell -> cell.scenario().name());
+    }
+
+    /** Returns a baseline with a case for each cell of a grid, as {@link GridBaseline} names them. */
+    @Internal
+    public Baseline gridBaseline() {
+        return baseline(null, cell -> GridBaseline.caseName(plan, cell));
+    }
+
+    private Baseline baseline(@Nullable Costs costs, Function<Cell, String> caseNames) {
         Set<String> threaded = protocolsThatDependOnJdk();
         List<BaselineCase> cases = new ArrayList<>();
         plan.cells()
                 .forEach(cell -> cases.add(new BaselineCase(
-                        cell.scenario().name(),
+                        caseNames.apply(cell),
                         StoredRevision.write(
                                 cell.scenario(),
                                 threaded.contains(cell.scenario().protocol())),

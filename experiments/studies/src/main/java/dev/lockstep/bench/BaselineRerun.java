@@ -6,6 +6,7 @@ import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Arms;
@@ -61,10 +62,7 @@ public record BaselineRerun(Baseline baseline, Arms arms, SuiteChanges changes) 
                 kept.add(before);
                 edited.put(
                         before.name(),
-                        differences(
-                                ScenarioIdentity.acrossVersions(withCurrentDefaults(baseline, before)),
-                                ScenarioIdentity.acrossVersions(
-                                        ScenarioTree.of(now.get().bind()).toJson())));
+                        edits(withCurrentDefaults(baseline, before), now.get().bind()));
             }
         }
         if (kept.isEmpty()) {
@@ -81,6 +79,12 @@ public record BaselineRerun(Baseline baseline, Arms arms, SuiteChanges changes) 
                 compared,
                 suite.ofNames(names).arms(),
                 new SuiteChanges(changedDefaults(compared), edited, added, removed, List.of()));
+    }
+
+    static List<FieldDifference> edits(JsonNode before, Scenario now) {
+        return differences(
+                ScenarioIdentity.acrossVersions(before),
+                ScenarioIdentity.acrossVersions(ScenarioTree.of(now).toJson()));
     }
 
     private static Map<String, List<FieldDifference>> changedDefaults(Baseline baseline) {

@@ -36,6 +36,9 @@ final class MetricChanges {
     private static final Set<String> TIMED_RESOURCES =
             Set.of(ResourceValues.CPU, ResourceValues.REPLICAS_CPU, ResourceValues.LONGEST_PAUSE);
 
+    /** Latencies are recorded with three significant digits. */
+    private static final double HISTOGRAM_RESOLUTION = 0.001;
+
     private static final double SPEED_NOISE = 0.25;
 
     /** Scheduling alone can multiply a latency below this. */
@@ -181,7 +184,8 @@ final class MetricChanges {
             return;
         }
         Grader.Rating rating = Grader.rate(metric, difference.first(), difference.other(), threshold);
-        boolean isSuspect = rating == Grader.Rating.WORSE || rating == Grader.Rating.UNRATED;
+        boolean isSuspect =
+                (rating == Grader.Rating.WORSE || rating == Grader.Rating.UNRATED) && !isRounding(metric, difference);
         Double halfWidth = difference.difference().halfWidth();
         boolean isNoise = halfWidth != null
                 && Math.abs(difference.difference().mean()) <= halfWidth
@@ -205,6 +209,13 @@ final class MetricChanges {
         } else if (rating == Grader.Rating.UNRATED) {
             note.accept(Kind.UNKNOWN_DIRECTION);
         }
+    }
+
+    /** Nearly equal latencies have a deviation of 0 in one bucket of the histogram, and a positive one across two. */
+    private boolean isRounding(Metric metric, Difference difference) {
+        return metric.name().equals("latencyDeviationMillis")
+                && difference.difference().mean()
+                        < HISTOGRAM_RESOLUTION * means(Pair::before).getOrDefault("latencyMeanMillis", 0.0);
     }
 
     private boolean isDistortedByOtherProcesses(Metric metric) {

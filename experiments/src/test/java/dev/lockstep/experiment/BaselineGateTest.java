@@ -1,0 +1,238 @@
+package dev.lockstep.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.comparison.Difference;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.report.Summary;
+import dev.lockstep.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BaselineGateTest {
+
+    private static final String DELAY = "network.topology.mesh.delay";
+    private static final String HINT = "-Dlockstep.saveBaseline=true";
+    private static final Experiment ECHO = Experiment.of(scenario("echo", "1ms"));
+    private static final Experiment SLOWER = ECHO.vary(DELAY, "1150us");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theCommandAndJavaReadEachOthersFilesAndPrintTheSameComparison() throws IOException {
+        save(ECHO.vary("nodes", 3, 5));
+        assertThat(command(0, "compare")).contains("2 of 2 cases have unchanged fingerprints; no case is worse");
+
+        command(0, "save", "--suite", suite("1ms"));
+        assertThat(compare(ECHO).assertPassed().differences()).isEmpty();
+        List<String> expected = command(1, "compare", "--suite", suite("1150us"));
+
+        assertThat(compare(SLOWER).toString().lines().filter(line -> !line.matches("(REGRESSION|to accept) .*")))
+                .containsExactlyElementsOf(expected);
+    }
+
+    @Test
+    void anEditOfTheScenarioIsNamedAndFailsBeyondTheTolerance() {
+        save(ECHO.vary(DELAY, "1ms"));
+
+        assertFails(compare(SLOWER), "REGRESSION", DELAY + " was 1ms", "latencyP50Millis", HINT);
+        BaselineGate.compare(SLOWER.setup, file(), 0.5).assertPassed();
+        assertFails(compare(SLOWER.measure(Metrics.LATENCY_P50)), "REGRESSION", "latencyP50Millis");
+        compare(SLOWER.measure(Metrics.THROUGHPUT)).assertPassed();
+    }
+
+    @Test
+    void cellsAreMatchedByNameAndOneSlowArmFails() {
+        save(ECHO.vary("nodes", 3, 5).compareWith("far", scenario("echo", "2ms")));
+        Experiment reordered = ECHO.vary("nodes", 5, 3);
+
+        compare(reordered.compareWith("far", scenario("echo", "2ms"))).assertPassed();
+        BaselineResult result = compare(reordered.compareWith("far", scenario("echo", "2300us")));
+
+        assertFails(result, "REGRESSION", "WORSE in 2 of 4 cases");
+        assertThat(result.differences()).extracting(Difference::arm).containsOnly("arm=far nodes=3", "arm=far nodes=5");
+    }
+
+    @Test
+    void cellsAndSeedsThatOnlyOneSideHasNeverPass() {
+        save(ECHO.vary("nodes", 3, 4, 5));
+        Path page = directory.resolve("page.html");
+
+        assertFails(compare(ECHO.vary("nodes", 3, 5)).report(page), "INCOMPLETE", "nodes=4 is no longer");
+        assertThat(page).content().contains("INCOMPLETE", "nodes=4 is no longer");
+        assertFails(compare(ECHO.vary("nodes", 2, 3, 4, 5)), "INCOMPLETE", "nodes=2 is not in the baseline");
+        assertRejected(ECHO, "cases [echo], but has [nodes=3");
+        assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..3");
+    }
+
+    @Test
+    void metricsThatOnlyOneSideHasAreNeverSkippedSilently() throws IOException {
+        save(ECHO);
+        String text = Files.readString(file());
+
+        Files.writeString(file(), text.replace("\"figures\":{", "\"figures\":{\"gone\":1,"));
+        assertFails(compare(ECHO), "REGRESSION", "WORSE: missing");
+
+        Files.writeString(file(), text.replaceAll("\"latencyP50Millis\":[^,]*,", ""));
+        assertThat(compare(ECHO).assertPassed().toString()).contains("lacks baseline values of latencyP50Millis");
+        assertFails(compare(ECHO.vary(DELAY, "1001us")), "INCOMPLETE", "latencyP50Millis");
+        assertRejected(ECHO.measure(Metrics.LATENCY_P50), "no value of latencyP50Millis");
+    }
+
+    @Test
+    void aSlowdownWithOnlyOneSeedIsNotAPass() throws IOException {
+        save(ECHO);
+        Files.writeString(file(), Files.readString(file()).replaceFirst("(\"latencyP50Millis\":)[^,]*", "$10.5"));
+
+        assertFails(compare(ECHO), "INCONCLUSIVE", "latencyP50Millis");
+    }
+
+    @Test
+    void aDeviationCountsOnlyAboveTheResolutionOfTheHistogram() {
+        Experiment gossip =
+                Experiment.of(scenario("gossip", "250us")).measure(Metrics.of("gossip", "latency.deviation"));
+        save(gossip);
+
+        assertThat(compare(gossip.vary("costs.receiveMessage", "4950ns"))
+                        .assertPassed()
+                        .differences())
+                .singleElement()
+                .matches(change -> change.other() > 2 * change.first());
+        assertFails(compare(gossip.vary("costs.receiveMessage", "5ms")), "REGRESSION", "latencyDeviationMillis");
+    }
+
+    @Test
+    void aBrokenOrUndecidedSystemNeitherPassesNorReplacesTheBaseline() throws IOException {
+        Experiment faulty = Experiment.of(scenario("faulty", "1ms"));
+        save(faulty.vary("options.bug", "NONE"));
+        String text = Files.readString(file());
+
+        for (String bug : List.of("REPLICA", "UNDECIDED")) {
+            String evidence = bug.equals("REPLICA") ? "replay " : bug;
+            assertFails(
+                    BaselineGate.save(faulty.vary("options.bug", "NONE", bug).setup, file()),
+                    "BASELINE NOT SAVED",
+                    evidence);
+            BaselineResult result = compare(faulty.vary("options.bug", bug));
+            assertFails(result, "NOT ALL CHECKS PASSED", evidence);
+            assertThatIllegalStateException().isThrownBy(result::differences);
+        }
+        assertThat(file()).hasContent(text);
+    }
+
+    @Test
+    void anUnusableFileSaysHowToSaveOne() throws IOException {
+        assertRejected(ECHO, "does not exist");
+        assertThat(file()).doesNotExist();
+        save(ECHO);
+        String text = Files.readString(file());
+
+        for (String corrupted : List.of(
+                "",
+                text.substring(0, text.length() / 2),
+                text + text,
+                "<<<<<<< HEAD\n" + text + "=======\n" + text + ">>>>>>> main\n")) {
+            Files.writeString(file(), corrupted);
+            assertRejected(ECHO, "truncated or not valid JSON");
+        }
+        Files.writeString(file(), text.replaceFirst("\"held\":true", "\"held\":false"));
+        assertRejected(ECHO, "a check failed in echo");
+
+        Files.writeString(file(), "\ufeff" + text.replace(",\"", ",\n\"").replace("\n", "\r\n"));
+        compare(ECHO).assertPassed();
+    }
+
+    @Test
+    void thePropertySavesTheBaselineButDoesNotPass() {
+        System.setProperty(BaselineGate.SAVE_PROPERTY, "true");
+        try {
+            assertFails(compare(ECHO), "BASELINE SAVED, NOT COMPARED", file().toString());
+        } finally {
+            System.clearProperty(BaselineGate.SAVE_PROPERTY);
+        }
+        compare(ECHO).assertPassed();
+    }
+
+    @Test
+    void badArgumentsAreRejected() {
+        assertThatThrownBy(() -> BaselineGate.compare(ECHO.setup, file(), 5)).hasMessageStartingWith("tolerance=5.0");
+        assertThatThrownBy(() -> BaselineGate.save(ECHO.setup, directory)).hasMessageContaining("writable directory");
+        assertThatThrownBy(() -> save(ECHO.control("nodes", 3))).hasMessageStartingWith("control must not");
+        assertThatThrownBy(() -> save(ECHO.measure(Metrics.of("echo", "wholeRun.throughput"))))
+                .hasMessageContaining("that baselines compare");
+    }
+
+    @Test
+    void anInterruptedCallSavesNothing() {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> save(ECHO.vary("duration", "1h"))).isInstanceOf(CancellationException.class);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(file()).doesNotExist();
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().contains("sweep-worker"));
+    }
+
+    private static String yaml(String protocol, String delay) {
+        return "{name: echo, protocol: " + protocol
+                + ", nodes: 3, clients: 2, duration: 2s, workload: {openLoop: {rate: 100, start: 0s}}, network: {topology: {mesh: {delay: "
+                + delay + "}}}}";
+    }
+
+    private static Scenario scenario(String protocol, String delay) {
+        return Scenario.fromYaml(yaml(protocol, delay));
+    }
+
+    private String suite(String delay) throws IOException {
+        String text = "cases: [{name: echo, category: latency, target: [], acceptable: [], critical: [], scenario: "
+                + yaml("echo", delay) + "}]";
+        return Files.writeString(directory.resolve("suite.yaml"), text).toString();
+    }
+
+    private List<String> command(int exitCode, String verb, String... options) {
+        String[] words = Stream.concat(
+                        Stream.of("baseline", verb, file().toString(), "--history", "none"), Stream.of(options))
+                .toArray(String[]::new);
+        return Summary.linesOf(
+                out -> assertThat(Lockstep.execute(words, out, System.err)).isEqualTo(exitCode));
+    }
+
+    private Path file() {
+        return directory.resolve("baselines/echo.json");
+    }
+
+    private void save(Experiment experiment) {
+        BaselineGate.save(experiment.setup, file()).assertPassed();
+    }
+
+    private BaselineResult compare(Experiment experiment) {
+        return BaselineGate.compare(experiment.setup, file(), BaselineGate.DEFAULT_TOLERANCE);
+    }
+
+    private void assertRejected(Experiment experiment, String reason) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> compare(experiment))
+                .withMessageContainingAll(file().toString(), reason, HINT);
+    }
+
+    private static void assertFails(BaselineResult result, String verdict, String... details) {
+        assertThat(result.hasPassed()).isFalse();
+        assertThatThrownBy(result::assertPassed)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith(verdict)
+                .hasMessageContainingAll(details);
+    }
+}
