@@ -139,7 +139,8 @@ final class BaselineGate {
         }
         return isInconclusive
                 ? Optional.of("INCONCLUSIVE comparison with " + file
-                        + ": save it from the earlier code with more seeds, or select metrics with measure")
+                        + ": select other metrics with measure, or save it from the earlier code, with more seeds"
+                        + " if they disagree, or with idle time at the end for lower bounds")
                 : Optional.empty();
     }
 
