@@ -54,7 +54,10 @@ class InterruptedExperimentTest {
         }
         caller.interrupt();
 
-        assertThat(remaining.get()).containsExactly("caller");
+        // the watchdog's timer is shared by all runs, and exits when idle
+        assertThat(remaining.get())
+                .filteredOn(name -> !name.equals("lockstep-callback-watch"))
+                .containsExactly("caller");
     }
 
     private static List<String> names(ThreadGroup group) {

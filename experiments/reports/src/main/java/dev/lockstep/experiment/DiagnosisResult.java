@@ -154,6 +154,11 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
     }
 
     @Override
+    int mainSections() {
+        return 3;
+    }
+
+    @Override
     Collection<Integer> runtimeRevisions() {
         return sweep.plan().runtimeRevisions();
     }

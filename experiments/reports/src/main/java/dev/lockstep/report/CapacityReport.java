@@ -206,7 +206,10 @@ public final class CapacityReport {
                 new Fact("peak", "the highest throughput at up to 1.5 times that load, regardless of the bounds"),
                 new Fact(
                         "seeds",
-                        search.seeds() + (search.seeds().count() == 1 ? "" : "; mean ± 95 % confidence interval")));
+                        search.seeds()
+                                + (search.seeds().count() == 1
+                                        ? ""
+                                        : "; mean ± 95 % confidence interval, which excludes the search precision")));
     }
 
     private Report withCurves(Report report) {

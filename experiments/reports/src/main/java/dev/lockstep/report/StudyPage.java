@@ -68,12 +68,11 @@ public final class StudyPage {
         int taken = 0;
         for (Section section : page.sections()) {
             String heading = section.heading();
-            if (heading.equals(Report.UNDECIDED) || heading.equals(Report.CHECKS)) {
+            boolean isMain = taken < mainSections && !heading.equals(Report.REPRODUCTION);
+            if (isMain || heading.equals(Report.UNDECIDED) || heading.equals(Report.CHECKS)) {
                 blocks.addAll(section.blocks());
-            } else if (taken < mainSections && !heading.equals(Report.REPRODUCTION)) {
-                blocks.addAll(section.blocks());
-                taken++;
             }
+            taken += heading.equals(Report.UNDECIDED) ? 0 : 1;
         }
         return blocks;
     }
