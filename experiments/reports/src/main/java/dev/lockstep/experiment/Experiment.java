@@ -217,6 +217,82 @@ public final class Experiment {
         return CapacityResult.search(setup, precision, maxRate);
     }
 
+    /**
+     * Finds the bottleneck, as {@code lockstep diagnose} does, by default with seeds 1 to 5. The goal is higher throughput for a
+     * closed loop or an overloaded cluster, and otherwise lower p99 latency.
+     *
+     * @throws IllegalArgumentException if the experiment has several cells, thresholds or only one seed
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted
+     */
+    public DiagnosisResult diagnose() {
+        return DiagnosisResult.run(setup, null, false);
+    }
+
+    /** Like {@link #diagnose()}, for what keeps a metric from being higher. */
+    public DiagnosisResult diagnoseLow(Metric metric) {
+        return DiagnosisResult.run(setup, metric, true);
+    }
+
+    /** Like {@link #diagnose()}, for what keeps a metric from being lower. */
+    public DiagnosisResult diagnoseHigh(Metric metric) {
+        return DiagnosisResult.run(setup, metric, false);
+    }
+
+    /**
+     * Prepares a search for better parameter values under this experiment's thresholds, by default with seeds 1 to 5.
+     *
+     * @throws IllegalArgumentException if the experiment has several cells
+     */
+    public TuningExperiment tuning() {
+        return TuningExperiment.of(setup);
+    }
+
+    /**
+     * Runs every cell and arm, and saves all their metrics as {@code lockstep baseline save} does. The default seeds are 1 to 3. If
+     * a check fails or remains undecided, the file is left as it was, and the result does not pass.
+     *
+     * @throws IllegalArgumentException if the file cannot be written
+     */
+    public BaselineResult saveBaseline(Path file) {
+        return BaselineGate.save(setup, file);
+    }
+
+    /** Like {@link #compareWithBaseline(Path, double)}, with a tolerance of 5 %. */
+    public BaselineResult compareWithBaseline(Path file) {
+        return compareWithBaseline(file, BaselineGate.DEFAULT_TOLERANCE);
+    }
+
+    /**
+     * Runs every cell and arm with the seeds of a baseline, and compares them with it as {@code lockstep baseline compare} does.
+     * All metrics count, unless {@link #measure} selects some. They are simulated, so real CPU time is not compared.
+     *
+     * <p>If the system property {@code lockstep.saveBaseline} is {@code true}, this saves the baseline instead, and the result does
+     * not pass.
+     *
+     * @param tolerance the fraction by which a metric may be worse, at least 0 and below 1
+     * @throws IllegalArgumentException if the file is missing or corrupted, has other seeds, or has none of the cells
+     */
+    public BaselineResult compareWithBaseline(Path file, double tolerance) {
+        return BaselineGate.compare(setup, file, tolerance);
+    }
+
+    /**
+     * Measures every cell and arm on real threads, as {@code lockstep real} does, and simulates it for comparison. Runs take
+     * wall-clock time and execute one at a time, also across concurrent callers, so the default is only seed 1. The expected
+     * duration, failed checks, crossed thresholds and interference from other processes are reported on standard error.
+     *
+     * @throws IllegalArgumentException before the first run, if any cell has a feature that real threads lack
+     * @throws java.util.concurrent.CancellationException if the calling thread is interrupted
+     */
+    public RealThreadsResult runOnThreads() {
+        return runOnThreads(RealThreads.defaults());
+    }
+
+    /** Like {@link #runOnThreads()}, with options such as TCP and files. */
+    public RealThreadsResult runOnThreads(RealThreads options) {
+        return RealThreadsResult.run(setup, options);
+    }
+
     private Experiment with(Grid changed) {
         return with(copy -> copy.grid = changed);
     }
