@@ -118,15 +118,14 @@ public final class TuningExperiment {
 
     private TuningResult run(Function<Scenario, Goal> goal) {
         Scenario scenario = Searches.scenario(setup);
-        TuningPlan plan = new TuningPlan(
+        TuningPlan plan = TuningPlan.forJava(
                 scenario,
                 goal.apply(scenario),
                 setup.thresholds,
                 TuningPlan.parseParameters(parameters, scenario.protocol(), ScenarioTree.of(scenario), false),
                 setup.seedsOrFirst(TuningPlan.DEFAULT_SEEDS),
                 gain,
-                budget,
-                false);
+                budget);
         UndecidedRuns runs = new UndecidedRuns(SweepSink.NONE);
         Tuner tuner = new Tuner(plan, setup.workers(), new ConsoleProgress("tune " + scenario.name()), runs);
         if (samples != null) {
@@ -134,7 +133,8 @@ public final class TuningExperiment {
         }
         Tuning tuning = tuner.run();
         Path capsules = Searches.capsules("tune", scenario, tuner.failedSettings() + " " + tuning.setting());
-        TuningOutput output = new TuningOutput(tuning, tuner, runs, capsules, file -> Searches.replay(scenario, file));
+        TuningOutput output =
+                new TuningOutput(tuning, tuner, runs, capsules, file -> Searches.replay(scenario, file), false);
         if (Thread.currentThread().isInterrupted()) {
             output.printFailures(System.err);
             throw new CancellationException("tuning was interrupted");

@@ -5,7 +5,6 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.store.Capsule;
-import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Setting;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
@@ -25,7 +24,7 @@ import java.util.function.Function;
 public final class TuningOutput {
 
     private final Tuning tuning;
-    private final ParameterEffects effects;
+    private final boolean isCommandLine;
     private final TuningReport report;
     private final UndecidedRuns undecided;
     private final long runs;
@@ -36,12 +35,18 @@ public final class TuningOutput {
      *
      * @param undecided the sink of the tuner
      * @param replay returns the lines that replay a capsule
+     * @param isCommandLine whether messages name options instead of Java methods
      */
     public TuningOutput(
-            Tuning tuning, Tuner tuner, UndecidedRuns undecided, Path capsules, Function<Path, List<String>> replay) {
+            Tuning tuning,
+            Tuner tuner,
+            UndecidedRuns undecided,
+            Path capsules,
+            Function<Path, List<String>> replay,
+            boolean isCommandLine) {
         this.tuning = tuning;
-        this.effects = tuner.effects();
-        this.report = new TuningReport(tuning, effects);
+        this.isCommandLine = isCommandLine;
+        this.report = new TuningReport(tuning, tuner.effects(), isCommandLine);
         this.undecided = undecided;
         this.runs = tuner.runs();
         this.failures = failureLines(tuning, tuner.failedSettings(), capsules, replay);
@@ -58,7 +63,7 @@ public final class TuningOutput {
         if (tuning.ending() == Tuning.Ending.BUDGET && tuning.start() == null) {
             TuningPlan plan = tuning.plan();
             throw new InvalidInputException(
-                    (plan.isCommandLine() ? "--budget " : "budget ") + DurationText.format(plan.budget())
+                    (isCommandLine ? "--budget " : "budget ") + DurationText.format(plan.budget())
                             + " ended before the unchanged scenario was evaluated, so nothing was tuned");
         }
     }
@@ -92,7 +97,7 @@ public final class TuningOutput {
 
     /** Returns the result as a page; {@code command} reproduces it. */
     public Page page(String command) {
-        return undecided.on(TuningPage.of(tuning, effects, failures, command));
+        return undecided.on(TuningPage.of(tuning.plan(), report, failures, command));
     }
 
     private void printFailedVerdict(PrintStream out) {

@@ -19,17 +19,15 @@ public final class TuningPage {
 
     /** Returns a page that also says which parameters matter, unless {@code effects} is null. */
     public static Page of(Tuning tuning, @Nullable ParameterEffects effects, String command) {
-        return of(tuning, effects, List.of(), command);
+        return of(tuning.plan(), new TuningReport(tuning, effects), List.of(), command);
     }
 
-    static Page of(Tuning tuning, @Nullable ParameterEffects effects, List<String> failures, String command) {
-        TuningPlan plan = tuning.plan();
+    static Page of(TuningPlan plan, TuningReport report, List<String> failures, String command) {
         String goal = (plan.goal().isMaximized() ? "maximize " : "minimize ")
                 + plan.goal().name();
         String bounds = plan.bounds().isEmpty() ? "" : " subject to " + String.join(", ", plan.bounds());
         String subtitle = goal + bounds + "\nseeds " + plan.seeds().text();
-        return new TuningReport(tuning, effects)
-                .content()
+        return report.content()
                 .findings(failures)
                 .scenario("The scenario before tuning:", plan.scenario())
                 .page("tune " + plan.scenario().name(), subtitle, command);

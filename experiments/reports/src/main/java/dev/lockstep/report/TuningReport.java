@@ -44,6 +44,7 @@ public final class TuningReport {
     private final Tuning tuning;
     private final Goal goal;
     private final @Nullable ParameterEffects effects;
+    private final boolean isCommandLine;
 
     /** Creates a report on the search alone. */
     public TuningReport(Tuning tuning) {
@@ -52,8 +53,13 @@ public final class TuningReport {
 
     /** Creates a report that also says which parameters matter, unless {@code effects} is null. */
     public TuningReport(Tuning tuning, @Nullable ParameterEffects effects) {
-        this.effects = effects;
+        this(tuning, effects, true);
+    }
+
+    TuningReport(Tuning tuning, @Nullable ParameterEffects effects, boolean isCommandLine) {
+        this.isCommandLine = isCommandLine;
         this.tuning = tuning;
+        this.effects = effects;
         this.goal = tuning.plan().goal();
     }
 
@@ -102,7 +108,7 @@ public final class TuningReport {
     }
 
     private String setting() {
-        String separator = tuning.plan().isCommandLine() ? " --set " : " ";
+        String separator = isCommandLine ? " --set " : " ";
         return "setting" + separator + String.join(separator, tuning.setting().assignments());
     }
 

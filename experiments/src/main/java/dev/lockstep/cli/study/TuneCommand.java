@@ -180,7 +180,7 @@ public final class TuneCommand extends Subcommand {
     }
 
     private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
-        TuningOutput output = new TuningOutput(tuning, tuner, undecided, Path.of(""), Failures::replayLines);
+        TuningOutput output = new TuningOutput(tuning, tuner, undecided, Path.of(""), Failures::replayLines, true);
         if (session.isJson()) {
             session.printJson(output.toJson());
             output.printFailures(session.messages());

@@ -83,7 +83,7 @@ public final class Tuner {
      * @throws InvalidInputException if the number is too large, or too small to test a model
      */
     public Tuner sampling(int settings) {
-        plan.requireSamples(settings);
+        plan.requireSamples("samples", settings);
         sampleSize = settings;
         return this;
     }

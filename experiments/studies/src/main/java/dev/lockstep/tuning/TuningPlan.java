@@ -3,6 +3,7 @@ package dev.lockstep.tuning;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -24,7 +25,6 @@ import java.util.Set;
  * @param seeds the seeds with which each setting runs; at least two
  * @param leastGain the minimum relative gain of an accepted step
  * @param budget the wall-clock time limit of the search, excluding the final validation
- * @param isCommandLine whether messages name options instead of Java methods
  */
 public record TuningPlan(
         Scenario scenario,
@@ -33,8 +33,7 @@ public record TuningPlan(
         List<Parameter> parameters,
         Seeds seeds,
         double leastGain,
-        Duration budget,
-        boolean isCommandLine) {
+        Duration budget) {
 
     public static final int DEFAULT_SEEDS = 5;
     public static final int DEFAULT_GAIN_PERCENT = 5;
@@ -54,6 +53,30 @@ public record TuningPlan(
     public TuningPlan {
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
+        requireSearchSpace(scenario, bounds, parameters, true);
+        if (goal.measure() == null) {
+            new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MAX_RATE);
+        }
+        requireLimits(seeds, leastGain, budget, true);
+    }
+
+    /** Like the constructor, with errors that name Java methods instead of options. */
+    @Internal
+    public static TuningPlan forJava(
+            Scenario scenario,
+            Goal goal,
+            List<String> bounds,
+            List<Parameter> parameters,
+            Seeds seeds,
+            double leastGain,
+            Duration budget) {
+        requireSearchSpace(scenario, bounds, parameters, false);
+        requireLimits(seeds, leastGain, budget, false);
+        return new TuningPlan(scenario, goal, bounds, parameters, seeds, leastGain, budget);
+    }
+
+    private static void requireSearchSpace(
+            Scenario scenario, List<String> bounds, List<Parameter> parameters, boolean isCommandLine) {
         String dashes = isCommandLine ? "--" : "";
         Thresholds.parse(dashes + "threshold", bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
@@ -69,9 +92,10 @@ public record TuningPlan(
                 throw new InvalidInputException(dashes + "over " + parameter.path() + " must be given once");
             }
         }
-        if (goal.measure() == null) {
-            new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MAX_RATE);
-        }
+    }
+
+    private static void requireLimits(Seeds seeds, double leastGain, Duration budget, boolean isCommandLine) {
+        String dashes = isCommandLine ? "--" : "";
         seeds.requireRoom(1);
         if (seeds.count() < 2) {
             throw new InvalidInputException(dashes + "seeds " + seeds.text()
@@ -84,18 +108,6 @@ public record TuningPlan(
             throw new InvalidInputException(
                     dashes + "budget " + DurationText.format(budget) + " must be above 0, such as 5m");
         }
-    }
-
-    /** Creates a plan for the command line. */
-    public TuningPlan(
-            Scenario scenario,
-            Goal goal,
-            List<String> bounds,
-            List<Parameter> parameters,
-            Seeds seeds,
-            double leastGain,
-            Duration budget) {
-        this(scenario, goal, bounds, parameters, seeds, leastGain, budget, true);
     }
 
     /** Parses the given parameters, or the protocol's tunable options if there are none. */
@@ -117,10 +129,16 @@ public record TuningPlan(
      * @throws InvalidInputException if it is too large, or above 0 but too small to test a model
      */
     public void requireSamples(int settings) {
+        requireSamples("--samples", settings);
+    }
+
+    /** Like {@link #requireSamples(int)}, with the name of the option or method for the error. */
+    @Internal
+    public void requireSamples(String name, int settings) {
         int required = SpaceFillingSample.required(parameters.size());
         if (settings != 0 && (settings < required || settings > SpaceFillingSample.MAX_SIZE)) {
-            throw new InvalidInputException((isCommandLine ? "--" : "") + "samples " + settings + " must be 0, or from "
-                    + required + " to " + SpaceFillingSample.MAX_SIZE + " for these parameters");
+            throw new InvalidInputException(name + " " + settings + " must be 0, or from " + required + " to "
+                    + SpaceFillingSample.MAX_SIZE + " for these parameters");
         }
     }
 
