@@ -12,24 +12,20 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Setup.Setting;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.WindowMetrics;
-import dev.lockstep.page.Page;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.BaselineOutput;
 import dev.lockstep.report.GridOutput;
-import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
-import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Saves the runs of an experiment as a baseline file, or compares them with it. */
@@ -73,7 +69,7 @@ final class BaselineGate {
         SweepExecution execution = setup.prepare(setup.seedsOrFirst(DEFAULT_SEEDS));
         List<String> metrics = metrics(execution.plan().metrics());
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
-        ExperimentResult runs = run(execution, new Recording(new GridOutput(execution, metrics), recorder));
+        ExperimentResult runs = run(execution, new GridOutput(execution, metrics), recorder::completed);
         if (runs.whyNotPassed().isPresent()) {
             return new BaselineResult(
                     runs,
@@ -89,8 +85,8 @@ final class BaselineGate {
         return new BaselineResult(runs, List.of(), failureIfSaved, List.of("saved        " + file));
     }
 
-    private ExperimentResult run(SweepExecution execution, SweepOutput output) {
-        return new SweepRunner(setup, execution).run(output, Optional::empty);
+    private ExperimentResult run(SweepExecution execution, SweepOutput output, Consumer<SweepRun> recorder) {
+        return new SweepRunner(setup, execution).run(output, recorder, Optional::empty);
     }
 
     private void requireWritable() {
@@ -112,7 +108,7 @@ final class BaselineGate {
         BaselineComparison comparison = grid.comparison(tolerance, metrics);
         BaselineOutput output =
                 new BaselineOutput(grid.shared(), grid.edits(), comparison, execution, result -> Optional.empty());
-        ExperimentResult runs = run(execution, output);
+        ExperimentResult runs = run(execution, output, run -> {});
 
         List<CaseComparison> cases = comparison.cases();
         List<String> notes = notCompared(grid, cases);
@@ -238,40 +234,5 @@ final class BaselineGate {
 
     private static boolean hasValue(BaselineCase one, String metric) {
         return one.runs().stream().anyMatch(run -> run.figures().containsKey(metric));
-    }
-
-    /** The output of a sweep whose runs are also recorded. */
-    private record Recording(GridOutput table, BaselineRecorder recorder) implements SweepOutput {
-
-        @Override
-        public void completed(SweepRun run) {
-            table.completed(run);
-            recorder.completed(run);
-        }
-
-        @Override
-        public void printHeading(PrintStream out) {
-            table.printHeading(out);
-        }
-
-        @Override
-        public Summary summary(SweepResult result, double wallSeconds) {
-            return table.summary(result, wallSeconds);
-        }
-
-        @Override
-        public void print(PrintStream out, SweepResult result, double wallSeconds) {
-            table.print(out, result, wallSeconds);
-        }
-
-        @Override
-        public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-            return table.page(result, thresholds, wallSeconds, command);
-        }
-
-        @Override
-        public Object toJson(SweepResult result, double wallSeconds) {
-            return table.toJson(result, wallSeconds);
-        }
     }
 }

@@ -22,6 +22,7 @@ import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Validates and executes the sweep or comparison of {@link Experiment#run}, once. */
@@ -94,7 +96,12 @@ final class SweepRunner {
         return run(new GridOutput(execution, metrics, analysis), analysis::differences);
     }
 
-    ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
+    private ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
+        return run(output, run -> {}, differences);
+    }
+
+    ExperimentResult run(
+            SweepOutput output, Consumer<SweepRun> recorder, Supplier<Optional<ArmComparison>> differences) {
         SweepPlan plan = execution.plan();
         execution.reportingCost(System.err::println, false).preparing(thresholds::prepare);
         Path capsules = setup.directory == null
@@ -102,7 +109,10 @@ final class SweepRunner {
                 : SweepFolder.capsules(setup.directory.toAbsolutePath());
         SweepCollector collector = new SweepCollector(plan, output, capsules);
         long startNanos = System.nanoTime();
-        SweepResult sweep = executeUntilInterrupted(output, run -> collector.completed(run, thresholds));
+        SweepResult sweep = executeUntilInterrupted(output, run -> {
+            collector.completed(run, thresholds);
+            recorder.accept(run);
+        });
         double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         // also for a caller that neither prints nor asserts
         CheckStatus status = sweep.checks().status();

@@ -103,6 +103,11 @@ public final class BaselineSaveCommand extends Subcommand {
         }
 
         @Override
+        public SweepResult forExitCode(SweepResult result) {
+            return bench.forExitCode(result);
+        }
+
+        @Override
         public void printHeading(PrintStream out) {
             bench.printHeading(out);
         }

@@ -184,18 +184,22 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
             status.accept("resumed      after " + kept.count() + " runs saved in " + directory);
         }
         useVersionsOf(execution);
-        return new SweepSink() {
-            @Override
-            public void ended(SweepRun run) {
-                SweepFolder.this.ended(run);
-            }
+        return new Both(first, this);
+    }
 
-            @Override
-            public void completed(SweepRun run) {
-                first.completed(run);
-                SweepFolder.this.completed(run);
-            }
-        };
+    private record Both(SweepSink first, SweepSink second) implements SweepSink {
+
+        @Override
+        public void ended(SweepRun run) {
+            first.ended(run);
+            second.ended(run);
+        }
+
+        @Override
+        public void completed(SweepRun run) {
+            first.completed(run);
+            second.completed(run);
+        }
     }
 
     /** Labels each row with the version that executed its run, which for merged shards may not be this one. */
