@@ -109,6 +109,9 @@ class CanaryMatrixTest {
                 "SERVE",
                 "JAVA_RUNNER",
                 "JAVA_SWEEP",
+                "JAVA_CAPACITY",
+                "JAVA_TUNING",
+                "JAVA_BASELINE_COMPARE",
                 "PROPERTY",
                 "WHOLE_SERVER"
             })

@@ -211,7 +211,7 @@ final class Commands {
                 test);
     }
 
-    private static Report withDefect(Defect defect, Callable<Report> test) throws Exception {
+    static Report withDefect(Defect defect, Callable<Report> test) throws Exception {
         System.setProperty(CanaryProtocol.DEFECT, defect.name());
         try {
             return test.call();

@@ -51,7 +51,14 @@ enum EntryPoint {
     STEP_TEST("TestCluster.start"),
     PROPERTY("Simulations.check"),
     GENERATED_SCENARIOS,
-    WHOLE_SERVER;
+    WHOLE_SERVER,
+    JAVA_CAPACITY("Experiment.capacity"),
+    JAVA_DIAGNOSIS("Experiment.diagnose", "Experiment.diagnoseLow", "Experiment.diagnoseHigh"),
+    JAVA_TUNING("TuningExperiment.minimize", "TuningExperiment.maximize"),
+    JAVA_CAPACITY_TUNING("TuningExperiment.maximizeCapacity"),
+    JAVA_BASELINE_SAVE("Experiment.saveBaseline"),
+    JAVA_BASELINE_COMPARE("Experiment.compareWithBaseline"),
+    JAVA_ON_THREADS("Experiment.runOnThreads");
 
     private final ImmutableList<String> covered;
 
@@ -65,12 +72,18 @@ enum EntryPoint {
 
     /** Whether a run takes its duration in wall-clock time. */
     boolean isRealTime() {
-        return this == REAL || this == PREDICT || this == JAVA_REAL_RUN;
+        return this == REAL || this == PREDICT || this == JAVA_REAL_RUN || this == JAVA_ON_THREADS;
     }
 
-    /** The CPU time of a cell, relative to the others. A matrix runs one in this many cells of the column. */
+    /** Whether a run keeps all other real-time runs of the JVM waiting. */
+    boolean runsAlone() {
+        return this == JAVA_ON_THREADS;
+    }
+
+    /** The time that a cell adds, relative to the others. A matrix runs one in this many cells of the column. */
     int cost() {
         return switch (this) {
+            case JAVA_CAPACITY_TUNING, JAVA_ON_THREADS -> 15;
             case CALIBRATE,
                     EXPLORE,
                     EXPLORE_BY_NAME,
@@ -78,6 +91,11 @@ enum EntryPoint {
                     EXPLORE_MERGED,
                     JAVA_SCORECARD,
                     JAVA_EXPLORATION,
+                    JAVA_CAPACITY,
+                    JAVA_DIAGNOSIS,
+                    JAVA_TUNING,
+                    JAVA_BASELINE_SAVE,
+                    JAVA_BASELINE_COMPARE,
                     PREDICT -> 7;
             case REAL, SCORECARD, GROWTH, JAVA_REAL_RUN, GENERATED_SCENARIOS, SHRINK -> 4;
             case SWEEP_RESUMED, SWEEP_WITH_CONTROL, SWEEP_MERGED, COMPARE_STORED, BASELINE_COMPARE, DIAGNOSE -> 3;
@@ -129,6 +147,13 @@ enum EntryPoint {
             case JAVA_RUNNER -> JavaCalls.runner(subject);
             case JAVA_REAL_RUN -> JavaCalls.realRun(subject);
             case JAVA_EXPERIMENT -> JavaCalls.experiment(subject);
+            case JAVA_CAPACITY -> JavaCalls.capacity(subject);
+            case JAVA_DIAGNOSIS -> JavaCalls.diagnosis(subject);
+            case JAVA_TUNING -> JavaCalls.tuning(subject);
+            case JAVA_CAPACITY_TUNING -> JavaCalls.capacityTuning(subject);
+            case JAVA_BASELINE_SAVE -> JavaCalls.saveBaseline(subject);
+            case JAVA_BASELINE_COMPARE -> JavaCalls.compareBaseline(subject);
+            case JAVA_ON_THREADS -> JavaCalls.onThreads(subject);
             case JAVA_SWEEP -> JavaCalls.sweep(subject);
             case JAVA_SCORECARD -> JavaCalls.scorecard(subject);
             case JAVA_REPLAY -> JavaCalls.replay(subject);

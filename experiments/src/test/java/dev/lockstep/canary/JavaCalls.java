@@ -1,11 +1,17 @@
 package dev.lockstep.canary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.debug.Debugger;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
+import dev.lockstep.experiment.RealThreads;
 import dev.lockstep.experiment.Scorecard;
+import dev.lockstep.experiment.StudyResult;
+import dev.lockstep.experiment.TuningExperiment;
+import dev.lockstep.metric.Metrics;
 import dev.lockstep.property.Exploration;
 import dev.lockstep.property.LockstepDomain;
 import dev.lockstep.property.PropertyRun;
@@ -24,6 +30,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +55,7 @@ final class JavaCalls {
 
     static Report realRun(Subject subject) {
         RealRun run = new RealRun(subject.scenario(), 1, Threads.perReplica(), Duration.ZERO);
-        return grade(subject, run.execute(ProgressListener.NONE).asRunResult());
+        return grade(subject, run.execute().asRunResult());
     }
 
     static Report experiment(Subject subject) {
@@ -57,6 +64,77 @@ final class JavaCalls {
                 .saveTo(subject.directory().resolve("out"))
                 .run();
         return new Report(result.status() == CheckStatus.FAILED, result.toString());
+    }
+
+    static Report capacity(Subject subject) {
+        return verdict(
+                subject,
+                Experiment.of(subject.steady().scenario())
+                        .seeds(1, 1)
+                        .threshold(subject.bound())
+                        .capacity(0.25, 250));
+    }
+
+    static Report diagnosis(Subject subject) {
+        return verdict(subject, Experiment.of(subject.scenario()).seeds(1, 2).diagnose());
+    }
+
+    static Report tuning(Subject subject) {
+        return verdict(
+                subject, search(subject).minimize(Metrics.of(subject.scenario().protocol(), "messages")));
+    }
+
+    /** This search takes no upper limit, so a threshold on the throughput keeps the load low. */
+    static Report capacityTuning(Subject subject) {
+        return verdict(
+                subject,
+                search(subject.steady().boundedBy("throughput<250")).samples(0).maximizeCapacity());
+    }
+
+    private static TuningExperiment search(Subject subject) {
+        return Experiment.of(subject.scenario())
+                .seeds(1, 2)
+                .threshold(subject.bound())
+                .tuning()
+                .over("shuffleTies", List.of(false, true));
+    }
+
+    static Report saveBaseline(Subject subject) {
+        return verdict(subject, Experiment.of(subject.scenario()).saveBaseline(baseline(subject)));
+    }
+
+    static Report compareBaseline(Subject subject) throws Exception {
+        Report saved = Commands.withDefect(Defect.NONE, () -> saveBaseline(subject));
+        assertThat(saved.failed()).as(saved.text()).isFalse();
+        if (!Files.exists(baseline(subject))) {
+            return saved; // a check is undecided
+        }
+        return verdict(subject, Experiment.of(subject.scenario()).compareWithBaseline(baseline(subject)));
+    }
+
+    private static Path baseline(Subject subject) {
+        return subject.directory().resolve("baseline.json");
+    }
+
+    static Report onThreads(Subject subject) {
+        return verdict(
+                subject,
+                Experiment.of(subject.scenario())
+                        .runOnThreads(RealThreads.defaults().withWarmUp(Duration.ofMillis(1))));
+    }
+
+    /**
+     * {@code assertPassed} also throws for an undecided check, an inconclusive search or a busy machine. None of them is a claim
+     * about the subject, so only a failed check counts unless the subject has a bound.
+     */
+    private static Report verdict(Subject subject, StudyResult<?> result) {
+        try {
+            return new Report(false, result.assertPassed().toString());
+        } catch (AssertionError failure) {
+            String text = failure.getMessage();
+            return new Report(
+                    text.contains("A CHECK FAILED") || !subject.bound().equals(Subject.NO_BOUND), text);
+        }
     }
 
     static Report sweep(Subject subject) {

@@ -34,10 +34,10 @@ final class Matrix {
     }
 
     void add(EntryPoint entry, String row, Callable<Report> cell, Consumer<Report> assertion) {
-        add(entry + ", " + row, entry.isRealTime() ? 1 : 0, cell, assertion);
+        add(entry + ", " + row, entry.isRealTime() && !entry.runsAlone() ? 1 : 0, cell, assertion);
     }
 
-    /** Adds a cell that counts as {@code weight} cells in real time; 0 if it is simulated. */
+    /** Adds a cell that counts as {@code weight} cells in real time; 0 if it runs alone, as simulated cells do. */
     void add(String name, int weight, Callable<Report> cell, Consumer<Report> assertion) {
         if (weight == 0) {
             simulated.add(dynamicTest(name, () -> assertion.accept(cell.call())));

@@ -97,7 +97,7 @@ class NoFalseAlarmTest {
         return matrix.tests();
     }
 
-    /** The stores take turns, unless the matrix is complete. */
+    /** The stores take turns, unless the matrix is complete and a cell does not keep others waiting. */
     @TestFactory
     List<DynamicTest> noEntryPointFailsACorrectStore() {
         Matrix matrix = new Matrix();
@@ -199,7 +199,7 @@ class NoFalseAlarmTest {
         if (entry == EntryPoint.WHOLE_SERVER) {
             return List.of("canary"); // no other store exists as a server
         }
-        return Matrix.IS_COMPLETE ? STORES : List.of(STORES.get(turn % STORES.size()));
+        return Matrix.IS_COMPLETE && !entry.runsAlone() ? STORES : List.of(STORES.get(turn % STORES.size()));
     }
 
     private static boolean isTested(EntryPoint entry, Environment environment) {
@@ -207,7 +207,7 @@ class NoFalseAlarmTest {
             return environment == Environment.SLOW_DISKS;
         }
 
-        return Matrix.isSampled(entry, environment, entry.cost() + 4);
+        return Matrix.isSampled(entry, environment, Math.min(entry.cost() + 4, Environment.values().length));
     }
 
     private void add(Matrix matrix, EntryPoint entry, String protocol, Environment environment, int nodes) {
