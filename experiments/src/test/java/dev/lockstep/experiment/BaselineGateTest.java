@@ -47,7 +47,7 @@ class BaselineGateTest {
         save(ECHO.vary(DELAY, "1ms"));
 
         assertFails(compare(SLOWER), "REGRESSION", DELAY + " was 1ms", "latencyP50Millis", HINT);
-        BaselineGate.compare(SLOWER.setup, file(), 0.5).assertPassed();
+        SLOWER.compareWithBaseline(file(), 0.5).assertPassed();
         assertFails(compare(SLOWER.measure(Metrics.LATENCY_P50)), "REGRESSION", "latencyP50Millis");
         compare(SLOWER.measure(Metrics.THROUGHPUT)).assertPassed();
     }
@@ -120,10 +120,7 @@ class BaselineGateTest {
 
         for (String bug : List.of("REPLICA", "UNDECIDED")) {
             String evidence = bug.equals("REPLICA") ? "replay " : bug;
-            assertFails(
-                    BaselineGate.save(faulty.vary("options.bug", "NONE", bug).setup, file()),
-                    "BASELINE NOT SAVED",
-                    evidence);
+            assertFails(faulty.vary("options.bug", "NONE", bug).saveBaseline(file()), "BASELINE NOT SAVED", evidence);
             BaselineResult result = compare(faulty.vary("options.bug", bug));
             assertFails(result, "NOT ALL CHECKS PASSED", evidence);
             assertThatIllegalStateException().isThrownBy(result::differences);
@@ -166,8 +163,8 @@ class BaselineGateTest {
 
     @Test
     void badArgumentsAreRejected() {
-        assertThatThrownBy(() -> BaselineGate.compare(ECHO.setup, file(), 5)).hasMessageStartingWith("tolerance=5.0");
-        assertThatThrownBy(() -> BaselineGate.save(ECHO.setup, directory)).hasMessageContaining("writable directory");
+        assertThatThrownBy(() -> ECHO.compareWithBaseline(file(), 5)).hasMessageStartingWith("tolerance=5.0");
+        assertThatThrownBy(() -> ECHO.saveBaseline(directory)).hasMessageContaining("writable directory");
         assertThatThrownBy(() -> save(ECHO.control("nodes", 3))).hasMessageStartingWith("control must not");
         assertThatThrownBy(() -> save(ECHO.measure(Metrics.of("echo", "wholeRun.throughput"))))
                 .hasMessageContaining("that baselines compare");
@@ -215,11 +212,11 @@ class BaselineGateTest {
     }
 
     private void save(Experiment experiment) {
-        BaselineGate.save(experiment.setup, file()).assertPassed();
+        experiment.saveBaseline(file()).assertPassed();
     }
 
     private BaselineResult compare(Experiment experiment) {
-        return BaselineGate.compare(experiment.setup, file(), BaselineGate.DEFAULT_TOLERANCE);
+        return experiment.compareWithBaseline(file());
     }
 
     private void assertRejected(Experiment experiment, String reason) {

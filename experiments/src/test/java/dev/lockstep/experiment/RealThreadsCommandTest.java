@@ -40,9 +40,8 @@ class RealThreadsCommandTest {
                 new String[] {"real", file.toString(), "--summary", "--out", out.toString()}, text, text));
         ObjectNode json = (ObjectNode) LockstepMapper.json().readTree(Files.readString(out.resolve("run.json")));
         Comparison command = LockstepMapper.json().bind(json.retain("real", "virtual"), Comparison.class);
-        Setup setup = Experiment.of(ECHO).setup;
 
-        RealThreadsResult result = RealThreadsResult.run(setup, RealThreads.defaults());
+        RealThreadsResult result = Experiment.of(ECHO).runOnThreads();
 
         assertThat(result.cells().get(0).runs().get(0))
                 .returns(command.real().threads(), RealResult::threads)
@@ -53,8 +52,12 @@ class RealThreadsCommandTest {
         // two real runs differ, so the summaries are compared for the command's run
         RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(command), Thresholds.none());
         assertThat(printed)
-                .contains(StudyResult.text(new RealThreadsResult(
-                        setup, List.of(cell), MetricRegistry.ofReal(ECHO), List.of())::printSummary));
+                .contains(StudyResult.text(
+                        new RealThreadsResult(
+                                        Experiment.of(ECHO).setup,
+                                        List.of(cell),
+                                        MetricRegistry.ofReal(ECHO),
+                                        List.of())::printSummary));
     }
 
     @Test
@@ -62,7 +65,7 @@ class RealThreadsCommandTest {
         RealThreads options =
                 RealThreads.defaults().withTcp().withFiles(directory).withWarmUp(Duration.ZERO);
 
-        RealThreadsResult result = RealThreadsResult.run(Experiment.of(ECHO).seeds(1, 2).setup, options);
+        RealThreadsResult result = Experiment.of(ECHO).seeds(1, 2).runOnThreads(options);
 
         assertThat(result.cells().get(0).runs())
                 .extracting(RealResult::threads)

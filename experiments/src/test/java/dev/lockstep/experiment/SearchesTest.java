@@ -61,7 +61,7 @@ class SearchesTest {
     @Test
     void tuningEqualsTheCommand() throws IOException {
         TuningResult result =
-                tuning(RAFT).over(BATCH, List.of(2, 64)).maximize(THROUGHPUT).assertPassed();
+                RAFT.tuning().over(BATCH, List.of(2, 64)).maximize(THROUGHPUT).assertPassed();
 
         assertThat(Summary.linesOf(result::print))
                 .isEqualTo(command(0, "tune", "--maximize=" + THROUGHPUT.name(), "--over=" + BATCH + "=2,64"));
@@ -75,7 +75,7 @@ class SearchesTest {
 
     @Test
     void theDiagnosisEqualsTheCommand() throws IOException {
-        DiagnosisResult result = diagnose(RAFT.seeds(1, 3)).assertPassed();
+        DiagnosisResult result = RAFT.seeds(1, 3).diagnose().assertPassed();
         DiagnosisResult.Bottleneck limit = result.bottleneck().orElseThrow();
 
         assertThat(Summary.linesOf(result::printSummary))
@@ -92,7 +92,7 @@ class SearchesTest {
     @Test
     void aViolationInARejectedSettingLeadsTheOutputAndDoesNotPass() {
         TuningResult result =
-                tuning(ECHO).over("options.breakAfter", List.of(0, 5)).maximize(THROUGHPUT);
+                ECHO.tuning().over("options.breakAfter", List.of(0, 5)).maximize(THROUGHPUT);
 
         assertFailsWithCapsule(result);
         assertThat(result.toString()).endsWith("runs of rejected settings");
@@ -106,7 +106,7 @@ class SearchesTest {
 
     @Test
     void aViolationInARemedyLeadsTheOutputAndDoesNotPass() {
-        DiagnosisResult result = diagnose(ECHO.vary("options.breakAfter", 60));
+        DiagnosisResult result = ECHO.vary("options.breakAfter", 60).diagnose();
 
         assertFailsWithCapsule(result);
         assertThat(result.evidence()).isNotEmpty();
@@ -115,20 +115,19 @@ class SearchesTest {
     @Test
     void aBrokenScenarioYieldsNoValues() {
         Experiment broken = ECHO.vary("options.breakAfter", 5);
-        TuningResult tuned = tuning(broken).over("nodes", 3, 5).maximize(THROUGHPUT);
+        TuningResult tuned = broken.tuning().over("nodes", 3, 5).maximize(THROUGHPUT);
 
         assertFailsWithCapsule(tuned);
         assertThatThrownBy(tuned::before).hasMessageStartingWith("A CHECK FAILED");
         assertThatThrownBy(tuned::scenario).hasMessageStartingWith("A CHECK FAILED");
-        assertThatThrownBy(diagnose(broken)::bottleneck).hasMessageStartingWith("A CHECK FAILED");
+        assertThatThrownBy(broken.diagnose()::bottleneck).hasMessageStartingWith("A CHECK FAILED");
     }
 
     @Test
     void aThresholdThatNothingMeetsFailsForAMetricAndForCapacity() throws IOException {
         String open = "{openLoop: {rate: 20, start: 3s}}";
-        Setup setup = RAFT.seeds(1, 2).vary("workload", open).setup.copy();
-        setup.thresholds = List.of("latency.p50<1ms");
-        TuningExperiment tuning = TuningExperiment.of(setup).over(BATCH, 2, 3);
+        Experiment experiment = RAFT.seeds(1, 2).vary("workload", open).threshold("latency.p50<1ms");
+        TuningExperiment tuning = experiment.tuning().over(BATCH, 2, 3);
 
         for (TuningResult result : List.of(tuning.maximize(THROUGHPUT), tuning.maximizeCapacity())) {
             assertThatThrownBy(result::assertPassed)
@@ -147,25 +146,25 @@ class SearchesTest {
 
     @Test
     void errorsNameMethodsInsteadOfOptions() {
-        TuningExperiment tuning = tuning(RAFT);
+        TuningExperiment tuning = RAFT.tuning();
 
         assertRejected(tuning.gain(5), "gain 5.0 must");
         assertRejected(tuning.samples(1), "samples 1 must");
         assertRejected(tuning.budget(Duration.ofNanos(1)), "budget 1ns ended before");
         assertRejected(tuning.over("nodez", 3, 5), "over nodez=3..5");
         assertRejected(tuning.over("duration", Duration.ofSeconds(2), Duration.ZERO), "over duration=2s..0s must");
-        assertRejected(tuning(ECHO), "over is missing");
-        assertRejected(tuning(RAFT.seeds(1, 1)), "seeds 1");
+        assertRejected(ECHO.tuning(), "over is missing");
+        assertRejected(RAFT.seeds(1, 1).tuning(), "seeds 1");
         assertThatThrownBy(tuning::maximizeCapacity).hasMessageContaining("Workloads.openLoop");
-        assertThatThrownBy(() -> tuning(RAFT.vary("nodes", 3, 5))).hasMessageStartingWith("vary with several");
-        assertThatThrownBy(() -> diagnose(RAFT.measure(THROUGHPUT))).hasMessageStartingWith("measure must not");
+        assertThatThrownBy(() -> RAFT.vary("nodes", 3, 5).tuning()).hasMessageStartingWith("vary with several");
+        assertThatThrownBy(() -> RAFT.measure(THROUGHPUT).diagnose()).hasMessageStartingWith("measure must not");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anInterruptedSearchThrowsAndLeavesNoWorker(boolean tunes) throws Exception {
         Experiment endless = RAFT.vary("duration", "10h").vary("workload", Workloads.openLoop(10));
-        Runnable search = tunes ? () -> tuning(endless).maximizeCapacity() : () -> diagnose(endless);
+        Runnable search = tunes ? () -> endless.tuning().maximizeCapacity() : () -> endless.diagnose();
         Set<Thread> earlier = Thread.getAllStackTraces().keySet();
         FutureTask<Boolean> keepsFlag = new FutureTask<>(() -> {
             assertThatThrownBy(search::run).isInstanceOf(CancellationException.class);
@@ -210,14 +209,6 @@ class SearchesTest {
 
     private static double heldOutThroughput(Experiment experiment) {
         return experiment.seeds(6, 10).run().estimate(THROUGHPUT).mean();
-    }
-
-    private static TuningExperiment tuning(Experiment experiment) {
-        return TuningExperiment.of(experiment.setup);
-    }
-
-    private static DiagnosisResult diagnose(Experiment experiment) {
-        return DiagnosisResult.run(experiment.setup, null, false);
     }
 
     /** Returns the output of a command, without its forecast and the option that Java output omits. */

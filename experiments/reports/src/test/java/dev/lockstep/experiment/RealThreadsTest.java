@@ -72,8 +72,9 @@ class RealThreadsTest {
 
     @Test
     void everyCellAndArmRunsOnceNextToItsSimulation() {
-        RealThreadsResult result = RealThreadsResult.run(
-                BASE.vary("nodes", 1, 2).compareWith("two", scenario -> scenario.clients(2)).setup, COLD);
+        RealThreadsResult result = BASE.vary("nodes", 1, 2)
+                .compareWith("two", scenario -> scenario.clients(2))
+                .runOnThreads(COLD);
 
         assertThat(errors).startsWith("lockstep: 4 runs of echo on real threads will take 1");
         assertThat(result.cells())
@@ -93,7 +94,7 @@ class RealThreadsTest {
 
     @Test
     void aBrokenCellIsReportedAndHasNoValues() {
-        RealThreadsResult result = RealThreadsResult.run(BASE.vary("options.breakAfter", 0, 1).setup, COLD);
+        RealThreadsResult result = BASE.vary("options.breakAfter", 0, 1).runOnThreads(COLD);
 
         assertThat(result.status()).isEqualTo(CheckStatus.FAILED);
         assertThat(errors).contains("options.breakAfter=1, seed 1: ");
@@ -106,11 +107,9 @@ class RealThreadsTest {
 
     @Test
     void aCrossedThresholdIsReported() {
-        Setup setup = BASE.setup.copy();
-        setup.thresholds = List.of(ResourceValues.LIVE_HEAP + "<0.001");
+        Experiment experiment = BASE.threshold(ResourceValues.LIVE_HEAP + "<0.001");
 
-        assertThatThrownBy(RealThreadsResult.run(setup, COLD)::assertPassed)
-                .hasMessageContaining("THRESHOLD WAS CROSSED");
+        assertThatThrownBy(experiment.runOnThreads(COLD)::assertPassed).hasMessageContaining("THRESHOLD WAS CROSSED");
         assertThat(errors).contains("THRESHOLD WAS CROSSED");
     }
 
@@ -150,7 +149,7 @@ class RealThreadsTest {
 
     @Test
     void aSecondCallerWaitsAndCanBeInterrupted() {
-        FutureTask<RealThreadsResult> call = new FutureTask<>(() -> RealThreadsResult.run(BASE.setup, COLD));
+        FutureTask<RealThreadsResult> call = new FutureTask<>(() -> BASE.runOnThreads(COLD));
         interruptAt("waits for other runs");
 
         RealTimeLock.exclusively(() -> {}, () -> {
@@ -162,11 +161,10 @@ class RealThreadsTest {
     @Test
     void anInterruptedExperimentLeavesNoThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        Setup setup = BASE.vary("duration", "1h").setup.copy();
-        setup.thresholds = List.of("throughput>1000000 over 1s");
+        Experiment experiment = BASE.vary("duration", "1h").threshold("throughput>1000000 over 1s");
         interruptAt("throughput>1000000");
 
-        assertThatThrownBy(() -> RealThreadsResult.run(setup, COLD)).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> experiment.runOnThreads(COLD)).isInstanceOf(CancellationException.class);
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(Thread.getAllStackTraces().keySet())
@@ -192,7 +190,7 @@ class RealThreadsTest {
     }
 
     private static void assertRejected(Experiment experiment, String message) {
-        assertThatThrownBy(() -> RealThreadsResult.run(experiment.setup, COLD))
+        assertThatThrownBy(() -> experiment.runOnThreads(COLD))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
