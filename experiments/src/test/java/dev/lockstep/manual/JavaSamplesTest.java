@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.scenario.Scenario;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles and runs the manual's Java samples in a JVM that has neither the command line nor DuckDB. */
 @Tag("slow")
@@ -66,7 +71,8 @@ class JavaSamplesTest {
     @Test
     void theExperimentSamplesOfTheReferenceRunInSequence() throws Exception {
         assertThat(run(inMain(String.join("\n", blocks(EXPERIMENTS, "java")))))
-                .contains("window=64, nodes=5: ", "significant: ");
+                .contains("window=64, nodes=5: ", "significant: ", "batchDelay=", " metrics changed", "real threads");
+        assertThat(directory.resolve("study.html")).content().contains("Pipelining", "Packet loss");
     }
 
     @Test
@@ -74,6 +80,17 @@ class JavaSamplesTest {
         assertThat(run(inMain(
                         blocks(README, "java").get(0) + blocks(GUIDE, "java").get(1))))
                 .contains("all checks held", "p99 is between ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ci", "real", "size", "tune"})
+    void theExperimentsOfTheGuideCompile(String name) throws IOException {
+        List<String> samples = blocks(Page.read(Path.of("../docs/guide/" + name + ".md")), "java");
+
+        assertThat(samples)
+                .filteredOn(sample -> sample.contains("Experiment.of("))
+                .isNotEmpty()
+                .allSatisfy(sample -> compile(sample.startsWith("import ") ? sample : inMain(sample)));
     }
 
     @Tag("full")
@@ -106,13 +123,26 @@ class JavaSamplesTest {
                 + "\n} }";
     }
 
-    private String run(String program) throws IOException, InterruptedException {
-        Path source = Files.writeString(directory.resolve("Sample.java"), program);
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .filter(entry ->
                         !HEAVY.matcher(entry.replace(File.separatorChar, '/')).find())
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private void compile(String program) throws IOException {
+        Path source = Files.writeString(directory.resolve("Sample.java"), program);
+        StringWriter errors = new StringWriter();
+        PrintWriter out = new PrintWriter(errors);
+        int exitCode = ToolProvider.findFirst("javac")
+                .orElseThrow()
+                .run(out, out, "-proc:none", "-encoding", "UTF-8", "-cp", classPath(), source.toString());
+        assertThat(exitCode).as(errors.toString()).isZero();
+    }
+
+    private String run(String program) throws IOException, InterruptedException {
+        Path source = Files.writeString(directory.resolve("Sample.java"), program);
         String java = ProcessHandle.current().info().command().orElseThrow();
         Path output = directory.resolve("output.txt");
         Process process = new ProcessBuilder(
@@ -123,7 +153,7 @@ class JavaSamplesTest {
                         "-Dfile.encoding=UTF-8",
                         "-Dstdout.encoding=UTF-8",
                         "-cp",
-                        classPath,
+                        classPath(),
                         source.toString())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
