@@ -3,6 +3,7 @@ package dev.lockstep.experiment;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.RealGridReport;
 import dev.lockstep.report.Summary;
@@ -100,6 +101,11 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     @Override
     void printHeading(PrintStream out) {
         heading.forEach(out::println);
+    }
+
+    @Override
+    List<Verdict> verdicts() {
+        return report.verdicts();
     }
 
     @Override

@@ -137,7 +137,7 @@ public final class Study extends StudyResult<Study> {
 
         /** A result can fail its assertion for a reason that its summary states only among the findings. */
         List<Verdict> verdicts() {
-            List<Verdict> verdicts = result.summary().verdicts();
+            List<Verdict> verdicts = result.verdicts();
             boolean looksGood = verdicts.stream().allMatch(verdict -> verdict.tone() == Tone.GOOD);
             return looksGood && result.whyNotPassed().isPresent()
                     ? List.of(new Verdict(Tone.BAD, "THE RESULT DID NOT PASS"))

@@ -2,12 +2,14 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.page.Page;
 import dev.lockstep.page.PageFile;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.Summary;
 import dev.lockstep.store.ConsoleText;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -93,6 +95,11 @@ public abstract class StudyResult<R extends StudyResult<R>> {
     abstract Collection<Integer> runtimeRevisions();
 
     abstract Optional<String> whyNotPassed();
+
+    /** Returns the verdicts that a study repeats. */
+    List<Verdict> verdicts() {
+        return summary().verdicts();
+    }
 
     /** Returns how many leading sections of the page have the main table and charts, which a {@link Study} shows. */
     int mainSections() {

@@ -93,7 +93,11 @@ final class SweepRunner {
         Questions questions = new Questions(false, List.of(), controlCell, setup.until, false, List.of());
         SweepAnalysis analysis = new SweepAnalysis(execution.plan(), SweepMetrics.orDefaults(metrics), questions);
         analysis.precision().ifPresent(execution::stoppingCells);
-        return run(new GridOutput(execution, metrics, analysis), analysis::differences);
+        ExperimentResult result = run(new GridOutput(execution, metrics, analysis), analysis::differences);
+        analysis.precision()
+                .ifPresent(precision ->
+                        precision.misses().forEach(line -> System.err.println("lockstep: precision " + line)));
+        return result;
     }
 
     private ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {

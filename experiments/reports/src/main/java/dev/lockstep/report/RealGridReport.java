@@ -146,7 +146,7 @@ public final class RealGridReport {
     }
 
     /** Returns the verdicts, the worst last. */
-    private List<Verdict> verdicts() {
+    public List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
         if (runs.values().stream().anyMatch(run -> Metrics.leaks(run.real()))) {
             verdicts.add(new Verdict(Tone.WARNING, "the heap leaks"));

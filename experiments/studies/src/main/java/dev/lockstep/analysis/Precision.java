@@ -112,10 +112,16 @@ public final class Precision implements CellStopping {
                 reached.size(),
                 cells.size(),
                 reached.isEmpty() ? "" : ", with " + range(reached) + " seeds"));
-        cells.stream()
-                .filter(cell -> cell.runs > 0 && !cell.isReached)
-                .forEach(cell -> lines.add("not reached in " + cell.text()));
+        lines.addAll(misses());
         return lines;
+    }
+
+    /** Returns a line for each cell that stopped short of the precision. */
+    public List<String> misses() {
+        return cells.stream()
+                .filter(cell -> cell.runs > 0 && !cell.isReached)
+                .map(cell -> "not reached in " + cell.text())
+                .toList();
     }
 
     private static String range(List<Progress> cells) {
