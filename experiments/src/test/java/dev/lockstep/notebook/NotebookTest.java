@@ -35,6 +35,7 @@ class NotebookTest {
         assertThat(notebooks().map(Notebook::name))
                 .as("add a test that runs the new notebook, and then list it here")
                 .containsExactly(
+                        "cost-of-agreement.ipynb",
                         "failing-seed.ipynb",
                         "first-simulation.ipynb",
                         "real-threads.ipynb",
@@ -55,6 +56,19 @@ class NotebookTest {
 
         assertThat(charts(outputs)).isEqualTo(1);
         assertThat(printed(outputs)).contains("leader crash", "gossip takes 2", "raft takes 4", "pbft takes 5");
+    }
+
+    @Test
+    void theWorkedStudyReachesItsConclusions() {
+        assertThat(printed(NotebookShell.run(Notebook.named("cost-of-agreement.ipynb"))))
+                .containsSubsequence(
+                        "Capacity:",
+                        "gossip 0.9, 0.9, 0.9.",
+                        "Failover:",
+                        "Convergence of gossip:",
+                        "reads are stale",
+                        "JVM cost:")
+                .doesNotContain("FAILED");
     }
 
     @Test
