@@ -49,6 +49,10 @@ class NoFalseAlarmTest {
             EntryPoint.JAVA_REPLAY,
             EntryPoint.JAVA_REGRESSION_TEST);
 
+    /** These reject a scenario that ends before a request can be measured, and so give no verdict on it. */
+    private static final Set<EntryPoint> SEARCH_FOR_CAPACITY =
+            EnumSet.of(EntryPoint.SATURATE, EntryPoint.JAVA_CAPACITY, EntryPoint.JAVA_CAPACITY_TUNING);
+
     enum Environment {
         WAN("network.topology={regions: {names: [us-east-1, ap-southeast-2, sa-east-1]}}", "network.loss=0.02"),
         OVERLOAD(
@@ -199,6 +203,9 @@ class NoFalseAlarmTest {
         if (entry == EntryPoint.WHOLE_SERVER) {
             return List.of("canary"); // no other store exists as a server
         }
+        if (entry == EntryPoint.JAVA_CAPACITY_TUNING) {
+            return List.of("canary"); // the cheapest to simulate
+        }
         return Matrix.IS_COMPLETE && !entry.runsAlone() ? STORES : List.of(STORES.get(turn % STORES.size()));
     }
 
@@ -206,7 +213,12 @@ class NoFalseAlarmTest {
         if (OWN_ENVIRONMENT.contains(entry)) {
             return environment == Environment.SLOW_DISKS;
         }
-
+        if (SEARCH_FOR_CAPACITY.contains(entry) && environment == Environment.TOO_SHORT_FOR_AN_ELECTION) {
+            return false;
+        }
+        if (entry == EntryPoint.JAVA_CAPACITY_TUNING) {
+            return Matrix.IS_COMPLETE; // each cell repeats the search of JAVA_CAPACITY several times
+        }
         return Matrix.isSampled(entry, environment, Math.min(entry.cost() + 4, Environment.values().length));
     }
 
