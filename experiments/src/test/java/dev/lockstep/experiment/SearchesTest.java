@@ -127,7 +127,7 @@ class SearchesTest {
     void aThresholdThatNothingMeetsFailsForAMetricAndForCapacity() throws IOException {
         String open = "{openLoop: {rate: 20, start: 3s}}";
         Experiment experiment = RAFT.seeds(1, 2).vary("workload", open).threshold("latency.p50<1ms");
-        TuningExperiment tuning = experiment.tuning().over(BATCH, 2, 3);
+        TuningExperiment tuning = experiment.tuning().over(BATCH, "2", "3");
 
         for (TuningResult result : List.of(tuning.maximize(THROUGHPUT), tuning.maximizeCapacity())) {
             assertThatThrownBy(result::assertPassed)

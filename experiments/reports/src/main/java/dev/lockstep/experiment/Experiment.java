@@ -165,7 +165,8 @@ public final class Experiment {
 
     /**
      * Stops each cell once the 95% confidence interval of a mean is this narrow, such as {@code latency.p99 +-2%}. A cell uses at
-     * least 30 of the {@link #seeds}, and at most all of them.
+     * least 30 of the {@link #seeds}, and at most all of them, by default 1,000. A missed precision is reported on standard
+     * error, but fails no assertion.
      */
     public Experiment until(String precision) {
         return with(copy -> copy.until = precision);

@@ -53,7 +53,7 @@ final class SweepRunner {
     }
 
     private static SweepExecution prepare(Setup setup) {
-        Seeds seeds = setup.seedsOrFirst(10);
+        Seeds seeds = setup.seedsOrFirst(setup.until == null ? 10 : 1_000);
         requireConsistent(setup, seeds);
         return setup.prepare(seeds);
     }

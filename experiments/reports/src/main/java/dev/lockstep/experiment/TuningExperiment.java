@@ -67,6 +67,11 @@ public final class TuningExperiment {
         return with(path, Parameter.text(low) + ".." + Parameter.text(high));
     }
 
+    /** Tunes an integer or duration within an inclusive range that is given as in a scenario file, such as {@code "5ms"}. */
+    public TuningExperiment over(String path, String low, String high) {
+        return with(path, low + ".." + high);
+    }
+
     /** Chooses among values, which are given as in {@link Experiment#vary(String, List)}. */
     public TuningExperiment over(String path, List<?> values) {
         return with(
