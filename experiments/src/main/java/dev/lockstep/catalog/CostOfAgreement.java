@@ -51,7 +51,10 @@ public final class CostOfAgreement {
     /** A batch costs Raft O(n) messages, and PBFT O(n²). Gossip answers before it replicates, and so reaches the search limit. */
     public static Study capacity(Study study) {
         CapacityResult result = grid(protocols(scenario -> scenario.workload(writes(1_000))))
-                .threshold("latency.p99<1s")
+
+                // with 64 PBFT replicas, a second passes until throughput has reached the offered load
+                .vary("window.from", "1.5s")
+                .threshold("latency.p99<2s")
                 .capacity(0.1, 4_000);
         Function<CapacityResult.Selection, String> rate = cell -> cell.findEstimate()
                 .map(CostOfAgreement::mean)
@@ -147,6 +150,7 @@ public final class CostOfAgreement {
 
     private static ScenarioBuilder scenario(String protocol) {
         return Scenario.builder(protocol)
+                .name(protocol)
                 .nodes(4)
                 .clients(6)
                 .workload(writes(50))

@@ -201,7 +201,7 @@ public final class CapacityReport {
                 new Fact("bounds", String.join(", ", search.bounds())),
                 new Fact(
                         "capacity",
-                        "the highest offered load that meets the bounds, located to within "
+                        "the highest offered load that meets the bounds with a throughput near it, located to within "
                                 + ChartStyle.percent(search.precision())),
                 new Fact("peak", "the highest throughput at up to 1.5 times that load, regardless of the bounds"),
                 new Fact(
