@@ -8,7 +8,6 @@ import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.CapacityReport;
 import dev.lockstep.report.Summary;
-import dev.lockstep.report.SweepLines;
 import dev.lockstep.report.UndecidedRuns;
 import dev.lockstep.saturation.CapacitySweep;
 import dev.lockstep.saturation.CellCapacity;
@@ -16,9 +15,7 @@ import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationFailedException;
 import dev.lockstep.saturation.SaturationPlan;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepPlan;
@@ -108,9 +105,7 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
                 Path file = failure.capsule()
                         .write(directory, "capacity-cell-" + cell.cell().index());
                 if (replay.isEmpty()) {
-                    Class<?> protocol =
-                            Protocols.named(cell.cell().scenario().protocol()).getClass();
-                    replay = SweepLines.replay(file, arguments -> CommandForm.forProtocol(protocol, arguments));
+                    replay = Searches.replay(cell.cell().scenario(), file);
                 }
             }
         }
@@ -169,9 +164,7 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
 
     @Override
     Optional<String> whyNotPassed() {
-        return report.isPassed()
-                ? Optional.empty()
-                : Optional.of(text(summary()::print).strip());
+        return report.isPassed() ? Optional.empty() : Optional.of(Searches.explanation(this));
     }
 
     /**
