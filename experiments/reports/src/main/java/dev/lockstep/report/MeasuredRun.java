@@ -30,7 +30,8 @@ record MeasuredRun(RunResult result) {
                         result.latency(),
                         result.latencyHistogram(),
                         result.latencyByGroup(),
-                        result.operationsByKind());
+                        result.operationsByKind(),
+                        null);
     }
 
     /** Returns the utilization of at least the busiest replicas. */

@@ -100,6 +100,11 @@ public final class WindowBounds {
         return timeNanos >= openedNanos && load.contains(timeNanos);
     }
 
+    /** Returns whether a time that has passed is in the window, and closer to its end than to its opening. */
+    boolean isInSecondHalf(long timeNanos) {
+        return contains(timeNanos) && timeNanos - openedNanos >= load.endNanos() - timeNanos;
+    }
+
     /**
      * Returns whether an operation that ends now is measured. One that the first disturbance catches in flight is too, because in
      * a closed loop no other would show the outage.

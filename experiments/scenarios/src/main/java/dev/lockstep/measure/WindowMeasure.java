@@ -17,6 +17,7 @@ public final class WindowMeasure implements OperationTracker.Listener {
     private final Deadline deadline;
     private final boolean expectsBalance;
     private long arrivals;
+    private long secondHalfShortfall;
     private final Tally inWindow = new Tally();
     private final Tally inRun = new Tally();
     private final ClientCrashes crashes = new ClientCrashes();
@@ -62,6 +63,7 @@ public final class WindowMeasure implements OperationTracker.Listener {
     @Override
     public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {
         arrivals += bounds.contains(timeNanos) ? 1 : 0;
+        secondHalfShortfall += bounds.isInSecondHalf(timeNanos) ? 1 : 0;
     }
 
     @Override
@@ -69,6 +71,7 @@ public final class WindowMeasure implements OperationTracker.Listener {
         if (operation.isSuccess() && bounds.load().contains(timeNanos)) {
             inRun.completions++;
             inWindow.completions += bounds.contains(timeNanos) ? 1 : 0;
+            secondHalfShortfall -= bounds.isInSecondHalf(timeNanos) ? 1 : 0;
         }
         if (operation.startNanos >= source.fromNanos()) {
             count(inRun, operation);
@@ -151,7 +154,8 @@ public final class WindowMeasure implements OperationTracker.Listener {
                 latency.summary(),
                 LatencyHistogram.of(served).text(),
                 source.latencyBy(groupOf, span),
-                source.kinds(span));
+                source.kinds(span),
+                span == Span.WINDOW && endNanos >= bounds.load().endNanos() ? secondHalfShortfall : null);
         return new Outcome(
                 requests,
                 fromNanos,

@@ -5,6 +5,7 @@ import dev.lockstep.data.NameOrder;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of a measurement window. One that failed, was abandoned or is overdue is <em>unserved</em>.
@@ -16,6 +17,7 @@ import java.util.SortedMap;
  * @param latencyHistogram the latencies of the served requests, encoded for {@link LatencyHistogram}
  * @param latencyByGroup the same by region of the client, or by client if the topology has no regions
  * @param operationsByKind the same by kind of operation
+ * @param secondHalfShortfall the arrivals minus the successes in the second half of the window; null if that was not measured
  */
 public record WindowRequests(
         OperationCounts operations,
@@ -24,7 +26,8 @@ public record WindowRequests(
         LatencySummary latency,
         String latencyHistogram,
         SortedMap<String, LatencySummary> latencyByGroup,
-        List<KindLatency> operationsByKind) {
+        List<KindLatency> operationsByKind,
+        @Nullable Long secondHalfShortfall) {
 
     @Internal
     public WindowRequests {

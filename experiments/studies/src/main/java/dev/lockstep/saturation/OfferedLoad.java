@@ -1,5 +1,6 @@
 package dev.lockstep.saturation;
 
+import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
@@ -48,12 +49,23 @@ public final class OfferedLoad {
                 - counts.failed()
                 - counts.abandoned()
                 - requests.operationsPerSecond() * seconds(scenario, window);
-        double perMilli = perSecond(scenario, result) / 1e3;
-        double batch =
-                Math.min(MAX_BATCH * arrivals, perMilli * requests.latency().minMillis());
+        double perSecond = perSecond(scenario, result);
+        // A pipeline that fills after the window has opened stops growing. Overload has half of its growth in the
+        // second half.
+        Long late = requests.secondHalfShortfall();
+        boolean hasLeveledOff = late != null
+                && scenario.workload().isSteady()
+                && late <= Math.min(growth / 4, noise(arrivals / 2, perSecond, requests.latency()));
+        return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
+    }
+
+    /** Returns by how many requests the backlog of a stable system may grow during the given number of arrivals. */
+    private static double noise(double arrivals, double perSecond, LatencySummary latency) {
+        double perMilli = perSecond / 1e3;
+        double batch = Math.min(MAX_BATCH * arrivals, perMilli * latency.minMillis());
         // At each end of the window, the requests in flight are a Poisson count whose mean follows from Little's law.
-        double inFlight = Math.min(arrivals, perMilli * requests.latency().p50Millis());
-        return growth > Math.max(TOLERANCE * arrivals, 1 + batch + DEVIATIONS * Math.sqrt(2 * inFlight));
+        double inFlight = Math.min(arrivals, perMilli * latency.p50Millis());
+        return Math.max(TOLERANCE * arrivals, 1 + batch + DEVIATIONS * Math.sqrt(2 * inFlight));
     }
 
     private static double seconds(Scenario scenario, WindowResult window) {

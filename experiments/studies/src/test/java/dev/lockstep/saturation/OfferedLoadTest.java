@@ -39,4 +39,14 @@ class OfferedLoadTest {
             }
         }
     }
+
+    @Test
+    void aPipelineThatFillsInTheWindowIsNoOverloadAndHidesNone() {
+        String fields =
+                "duration: 8s, window: {from: 0s}, network: {topology: {mesh: {delay: 1s}}}, workload: {openLoop: {start: 0s, rate: ";
+        for (int seed = 1; seed <= 5; seed++) {
+            assertThat(isOverloaded(fields + "150}}", seed)).isFalse();
+            assertThat(isOverloaded(fields + "270}}", seed)).isTrue();
+        }
+    }
 }
