@@ -107,6 +107,17 @@ public final class LinkSet {
         return new LinkSet(sendersByReceiver, receiversBySender, allReceivers, allSenders, vertexCover);
     }
 
+    /** Removes from {@code nodes} those to which the set has no link from a sender. */
+    @Internal
+    public void retainReceivers(int from, BitSet nodes) {
+        BitSet receivers = receiversBySender[from];
+        if (receivers == null) {
+            nodes.clear();
+        } else {
+            nodes.and(receivers);
+        }
+    }
+
     /** Returns whether the set contains the link. */
     public boolean contains(int from, int to) {
         BitSet receivers = receiversBySender[from];

@@ -1,15 +1,16 @@
 package dev.lockstep.measure.waits;
 
+import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Core;
 import dev.lockstep.protocol.PermanentFault;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The faulty nodes and links of one group, from which its healthy core is computed. */
 final class GroupHealth {
@@ -22,7 +23,10 @@ final class GroupHealth {
     /** For each sender, the receivers that it cannot reach. */
     private final BitSet[] cut;
 
-    /** For each sender, the receivers that it reaches only with delay or loss. */
+    /** For each receiver, the senders that cannot reach it. */
+    private final BitSet[] cutInbound;
+
+    /** For each node, the nodes to or from which it has a link with delay or loss. */
     private final BitSet[] unreliable;
 
     /**
@@ -56,6 +60,7 @@ final class GroupHealth {
     GroupHealth(Cluster group) {
         this.group = group;
         cut = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
+        cutInbound = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
         unreliable = Stream.generate(BitSet::new).limit(group.size()).toArray(BitSet[]::new);
     }
 
@@ -75,8 +80,26 @@ final class GroupHealth {
         byzantine.set(node);
     }
 
-    void impair(int from, int to, boolean isCut) {
-        (isCut ? cut : unreliable)[from].set(to);
+    /**
+     * Marks the links from the senders to the receivers as faulty.
+     *
+     * @param only restricts the links, unless null
+     */
+    void impair(BitSet senders, BitSet receivers, @Nullable LinkSet only, boolean isCut) {
+        addLinks(isCut ? cut : unreliable, senders, receivers, only);
+        addLinks(isCut ? cutInbound : unreliable, receivers, senders, only == null ? null : only.reversed());
+    }
+
+    private void addLinks(BitSet[] links, BitSet nodes, BitSet others, @Nullable LinkSet only) {
+        nodes.stream().forEach(node -> {
+            // links between clients do not affect the core
+            BitSet peers = others.get(0, group.isReplica(node) ? group.size() : group.replicas());
+            peers.clear(node);
+            if (only != null) {
+                only.retainReceivers(node, peers);
+            }
+            links[node].or(peers);
+        });
     }
 
     /**
@@ -89,13 +112,7 @@ final class GroupHealth {
         IntStream.range(0, group.replicas())
                 .filter(replica -> !clients.isEmpty() && faultyLinks(replica, clients) == clients.cardinality())
                 .forEach(core::clear);
-        while (core.stream().anyMatch(replica -> faultyLinks(replica, core) > 0)) {
-            core.clear(core.stream()
-                    .boxed()
-                    .max(Comparator.<Integer>comparingLong(replica -> faultyLinks(replica, core))
-                            .thenComparingLong(replica -> faultyLinks(replica, clients)))
-                    .orElseThrow());
-        }
+        removeUntilConnected(core, clients);
         IntStream.range(group.replicas(), group.size())
                 .filter(client -> faultyLinks(client, core) > 0)
                 .forEach(clients::clear);
@@ -107,6 +124,32 @@ final class GroupHealth {
                 core, clients, faults, byzantine.get(0, group.replicas()).cardinality());
     }
 
+    /** Of replicas with equally many faulty links, the first with the most to clients is removed. */
+    private void removeUntilConnected(BitSet core, BitSet clients) {
+        int[] toCore = new int[group.replicas()];
+        int[] toClients = new int[group.replicas()];
+        core.stream().forEach(replica -> {
+            toCore[replica] = faultyLinks(replica, core);
+            toClients[replica] = faultyLinks(replica, clients);
+        });
+        for (int worst = worst(toCore, toClients); toCore[worst] > 0; worst = worst(toCore, toClients)) {
+            core.clear(worst);
+            toCore[worst] = 0;
+            faultyPeers(worst, core).stream().forEach(peer -> toCore[peer]--);
+        }
+    }
+
+    private static int worst(int[] toCore, int[] toClients) {
+        int worst = 0;
+        for (int replica = 1; replica < toCore.length; replica++) {
+            if (toCore[replica] > toCore[worst]
+                    || (toCore[replica] == toCore[worst] && toClients[replica] > toClients[worst])) {
+                worst = replica;
+            }
+        }
+        return worst;
+    }
+
     private Set<PermanentFault> faultsOf(int replica, BitSet core, BitSet clients) {
         if (stopped.get(replica)) {
             return EnumSet.of(PermanentFault.CRASH);
@@ -114,10 +157,10 @@ final class GroupHealth {
             return EnumSet.of(isCutOff(replica, clients) ? PermanentFault.CRASH : PermanentFault.ISOLATION);
         }
         Set<PermanentFault> faults = EnumSet.noneOf(PermanentFault.class);
-        if (isLinked(cut, replica, core)) {
+        if (cut[replica].intersects(core) || cutInbound[replica].intersects(core)) {
             faults.add(PermanentFault.PARTIAL_CONNECTIVITY);
         }
-        if (degraded.get(replica) || isLinked(unreliable, replica, core) || faultyLinks(replica, clients) > 0) {
+        if (degraded.get(replica) || unreliable[replica].intersects(core) || faultyLinks(replica, clients) > 0) {
             faults.add(PermanentFault.DEGRADATION);
         }
         return faults;
@@ -130,21 +173,22 @@ final class GroupHealth {
         return nodes;
     }
 
-    private long faultyLinks(int node, BitSet others) {
-        return others.stream()
-                .filter(other -> isLinked(cut, node, other) || isLinked(unreliable, node, other))
-                .count();
+    private int faultyLinks(int node, BitSet others) {
+        return faultyPeers(node, others).cardinality();
+    }
+
+    private BitSet faultyPeers(int node, BitSet others) {
+        BitSet peers = (BitSet) unreliable[node].clone();
+        peers.or(cut[node]);
+        peers.or(cutInbound[node]);
+        peers.and(others);
+        return peers;
     }
 
     private boolean isCutOff(int node, BitSet others) {
-        return others.stream().allMatch(other -> cut[node].get(other) && cut[other].get(node));
-    }
-
-    private static boolean isLinked(BitSet[] links, int node, BitSet others) {
-        return others.stream().anyMatch(other -> isLinked(links, node, other));
-    }
-
-    private static boolean isLinked(BitSet[] links, int node, int other) {
-        return links[node].get(other) || links[other].get(node);
+        BitSet severed = (BitSet) others.clone();
+        severed.and(cut[node]);
+        severed.and(cutInbound[node]);
+        return severed.equals(others);
     }
 }

@@ -124,16 +124,7 @@ final class LastingFaults {
         BitSet receivers = namedOrAll(ends.to());
         // links that drop selected messages still carry the others
         boolean isSevered = cutsAll && isPermanent && !FaultType.sparesATransport(fault);
-        int[] all = receivers.stream().toArray();
-        int[] replicas = receivers.get(0, group.replicas()).stream().toArray();
-        for (int from : senders.stream().toArray()) {
-            // links between clients do not affect the core
-            for (int to : group.isReplica(from) ? all : replicas) {
-                if (from != to && (cut == null || cut.contains(from, to))) {
-                    health.impair(from, to, isSevered);
-                }
-            }
-        }
+        health.impair(senders, receivers, cut, isSevered);
     }
 
     /** Returns the part of a fault that concerns the group, in its own ids, so that its cut is small. */
@@ -149,9 +140,13 @@ final class LastingFaults {
     }
 
     private BitSet named(List<NodeTarget> targets) {
+        BitSet ids = new BitSet();
+        targets.stream().filter(target -> !target.isRole()).forEach(target -> ids.set(target.id()));
         BitSet nodes = new BitSet();
         for (int node = 0; node < group.size(); node++) {
-            nodes.set(node, targets.contains(NodeTarget.node(idInRun.applyAsInt(node))));
+            if (ids.get(idInRun.applyAsInt(node))) {
+                nodes.set(node);
+            }
         }
         return nodes;
     }
