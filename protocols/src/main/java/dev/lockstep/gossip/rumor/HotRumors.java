@@ -25,6 +25,9 @@ final class HotRumors {
 
     private static final int INITIAL_CAPACITY = 1;
 
+    /** Fewer hot rumors than this are scanned, which saves a large cluster the memory of the indexes. */
+    private static final int MIN_INDEXED = 16;
+
     // The ids of the known rumors, in two generations.
     private LongSet seen = new LongSet();
     private @Nullable LongSet seenEarlier;
@@ -38,6 +41,9 @@ final class HotRumors {
     private int[] counters = new int[INITIAL_CAPACITY];
     /** This cycle's outcomes: twice the number of unnecessary contacts, plus one if any contact was useful. */
     private int[] tallies = new int[INITIAL_CAPACITY];
+
+    /** An open-addressed table of the hot rumors' positions plus one, at most half full. Built on demand. */
+    private int @Nullable [] index;
 
     // Caches the last array entry. Most nodes have one rumor, and with a million nodes each array access is a cache
     // miss.
@@ -64,6 +70,11 @@ final class HotRumors {
         counters[hot] = 0;
         tallies[hot] = 0;
         hot++;
+        if (index != null && 2 * hot <= index.length) {
+            index[slot(index, rumor.id())] = hot;
+        } else {
+            index = null;
+        }
         cacheNewest();
         return true;
     }
@@ -100,12 +111,11 @@ final class HotRumors {
      */
     boolean learntIn(long rumor, long cycle) {
         // rumors are stored in the order in which they were learnt
-        for (int i = hot - 1; i >= 0 && isLearntIn(i, cycle); i--) {
-            if (rumors[i].id() == rumor) {
-                return true;
-            }
+        if (hot == 0 || !isLearntIn(hot - 1, cycle)) {
+            return false;
         }
-        return false;
+        int position = position(rumor);
+        return position >= 0 && isLearntIn(position, cycle);
     }
 
     /**
@@ -124,11 +134,17 @@ final class HotRumors {
         if (except.isEmpty() && !isLearntIn(hot - 1, cycle)) {
             return RumorBatch.of(rumors, hot);
         }
-        LongSet known = except.ids();
+        boolean[] isKnown = new boolean[hot];
+        for (int i = 0; i < except.size(); i++) {
+            int position = position(except.get(i).id());
+            if (position >= 0) {
+                isKnown[position] = true;
+            }
+        }
         Rumor[] selected = new Rumor[hot];
         int count = 0;
         for (int i = 0; i < hot; i++) {
-            if (!isLearntIn(i, cycle) && !known.contains(rumors[i].id())) {
+            if (!isLearntIn(i, cycle) && !isKnown[i]) {
                 selected[count++] = rumors[i];
             }
         }
@@ -197,6 +213,7 @@ final class HotRumors {
         }
         checkBelow(kept, hot, "losing interest removes a rumor");
         hot = kept;
+        index = null;
         cacheNewest();
     }
 
@@ -209,12 +226,36 @@ final class HotRumors {
         return cycle != RumorMessage.NO_CYCLE && (position == hot - 1 ? newestCycle : learnt[position]) >= cycle;
     }
 
+    /** Returns the position of a hot rumor, or -1. */
     private int position(long rumor) {
+        if (hot >= MIN_INDEXED) {
+            int[] table = index();
+            return table[slot(table, rumor)] - 1;
+        }
         for (int i = 0; i < hot; i++) {
             if (rumors[i].id() == rumor) {
                 return i;
             }
         }
         return -1;
+    }
+
+    private int[] index() {
+        if (index == null) {
+            index = new int[4 * Integer.highestOneBit(hot)];
+            for (int i = 0; i < hot; i++) {
+                index[slot(index, rumors[i].id())] = i + 1;
+            }
+        }
+        return index;
+    }
+
+    /** Returns the slot of a rumor, or the empty slot at which probing ends. */
+    private int slot(int[] table, long rumor) {
+        int slot = LongSet.firstSlot(rumor, table.length);
+        while (table[slot] != 0 && rumors[table[slot] - 1].id() != rumor) {
+            slot = (slot + 1) & (table.length - 1);
+        }
+        return slot;
     }
 }

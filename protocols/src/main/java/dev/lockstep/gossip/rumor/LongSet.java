@@ -13,17 +13,8 @@ final class LongSet {
     /** The first element. Non-negative values are stored incremented by one, so that 0 marks an empty slot. */
     private long first;
 
-    private long[] slots;
+    private long[] slots = NO_SLOTS;
     private int size;
-
-    LongSet() {
-        this(1);
-    }
-
-    /** Creates a set that holds {@code expected} elements without resizing. */
-    LongSet(int expected) {
-        slots = expected <= 1 ? NO_SLOTS : new long[Integer.highestOneBit(3 * expected)];
-    }
 
     boolean contains(long number) {
         return first == encoded(number) || slots[find(encoded(number))] != 0;
@@ -60,11 +51,16 @@ final class LongSet {
     /** Returns the slot that holds the value, or the empty slot at which probing ends. */
     private int find(long encoded) {
         int mask = slots.length - 1;
-        int slot = (int) Mix.mix64(encoded) & mask;
+        int slot = firstSlot(encoded, slots.length);
         while (slots[slot] != 0 && slots[slot] != encoded) {
             slot = (slot + 1) & mask;
         }
         return slot;
+    }
+
+    /** Returns where probing starts in a table. Fibonacci hashing gives consecutive ids almost no collisions. */
+    static int firstSlot(long number, int slotCount) {
+        return (int) ((((number * Mix.GOLDEN) >>> Integer.SIZE) * slotCount) >>> Integer.SIZE);
     }
 
     private void grow() {

@@ -54,14 +54,6 @@ final class RumorBatch {
         return rumors[position];
     }
 
-    LongSet ids() {
-        LongSet ids = new LongSet(rumors.length);
-        for (Rumor rumor : rumors) {
-            ids.add(rumor.id());
-        }
-        return ids;
-    }
-
     int wireBytes() {
         int bytes = 0;
         for (Rumor rumor : rumors) {

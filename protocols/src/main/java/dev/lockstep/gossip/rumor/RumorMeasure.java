@@ -9,9 +9,9 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.SpreadMeasure;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class RumorMeasure implements SpreadMeasure {
 
     private final RumorOptions options;
     private final int members;
-    private final SortedMap<Long, Spread> rumors = new TreeMap<>();
+    private final Map<Long, Spread> rumors = new LinkedHashMap<>();
     private final BitSet down = new BitSet();
     private LongPredicate window = startNanos -> true;
 
@@ -85,7 +85,9 @@ final class RumorMeasure implements SpreadMeasure {
     }
 
     private Cohort<Spread> cohort(ToLongFunction<Spread> finishNanos, long endNanos) {
-        List<Spread> measured = rumors.values().stream()
+        List<Spread> measured = rumors.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .filter(spread -> window.test(spread.firstNanos))
                 .toList();
         return new Cohort<>(measured, spread -> spread.firstNanos, finishNanos, endNanos);
