@@ -6,13 +6,8 @@ import static dev.lockstep.node.NodeAssertions.checkEqual;
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.swim.UserEvent.Source;
 import dev.lockstep.node.NodeContext;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
-import java.util.NavigableSet;
 import java.util.PriorityQueue;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * One member's user event broadcast, following Serf. An event from a client or from gossip is retransmitted a limited
@@ -23,20 +18,13 @@ final class EventBroadcast {
     /** Serf's default {@code MaxQueueDepth}. */
     private static final int MAX_QUEUED = 4096;
 
-    private record Queued(UserEvent event, int transmissions, long sequence) {}
-
     private final SwimExtensions.UserEvents options;
     private final PriorityQueue<UserEvent> recent = new PriorityQueue<>(Comparator.comparingLong(UserEvent::time));
-    private final Set<Long> recentItems = new TreeSet<>();
-
-    /** Ordered by transmission count, then newest first. */
-    private final NavigableSet<Queued> queue = new TreeSet<>(
-            Comparator.comparingInt(Queued::transmissions).thenComparingLong(queued -> -queued.sequence()));
+    private final RecentItems recentItems = new RecentItems();
+    private final UserEventQueue queue = new UserEventQueue(MAX_QUEUED);
 
     /** The Lamport clock, which exceeds the time of every event seen. */
     private long clock;
-
-    private long sequence;
 
     EventBroadcast(SwimExtensions.UserEvents options) {
         this.options = options;
@@ -60,10 +48,7 @@ final class EventBroadcast {
         context.emit(new UserEvent.Delivered(event.item(), event.time(), source));
         // an event too large for any packet would block the queue
         if (source != Source.SYNC && SwimMessage.HEADER_BYTES + event.wireBytes() <= options.packetBytes()) {
-            queue.add(new Queued(event, 0, sequence++));
-            if (queue.size() > MAX_QUEUED) {
-                queue.pollLast();
-            }
+            queue.add(event);
         }
     }
 
@@ -78,19 +63,7 @@ final class EventBroadcast {
     /** Fills the space that the membership updates leave in a packet with queued events. */
     News addQueuedTo(News updates, int maxTransmissions) {
         int freeBytes = options.packetBytes() - SwimMessage.HEADER_BYTES - updates.wireBytes();
-        List<Queued> taken = new ArrayList<>();
-        while (!queue.isEmpty() && queue.first().event().wireBytes() <= freeBytes) {
-            Queued next = queue.first();
-            queue.remove(next);
-            taken.add(next);
-            freeBytes -= next.event().wireBytes();
-        }
-        for (Queued sent : taken) {
-            if (sent.transmissions() + 1 < maxTransmissions) {
-                queue.add(new Queued(sent.event(), sent.transmissions() + 1, sent.sequence()));
-            }
-        }
-        return updates.with(taken.stream().map(Queued::event).toArray(UserEvent[]::new));
+        return updates.with(queue.transmit(freeBytes, maxTransmissions));
     }
 
     /** Adds all buffered events to a state sync. */
