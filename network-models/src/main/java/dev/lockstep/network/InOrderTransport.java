@@ -4,8 +4,6 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Postponed;
 import dev.lockstep.host.Transmission;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -46,8 +44,8 @@ final class InOrderTransport implements Transport {
     private final RetransmissionTiming timing;
     private final PairTable lastArrival = new PairTable();
 
-    /** The streams in loss recovery, by {@link #key}. */
-    private final Map<Long, LossRecovery> recoveries = new TreeMap<>();
+    /** The streams in loss recovery. */
+    private final StreamTable<LossRecovery> recoveries = new StreamTable<>();
 
     private BiConsumer<Integer, Integer> breakListener = (from, to) -> {};
 
@@ -92,18 +90,15 @@ final class InOrderTransport implements Transport {
     @Override
     public void disconnect(int node) {
         lastArrival.forget(node);
-        recoveries.values().removeIf(recovery -> {
-            boolean ends = recovery.from() == node || recovery.to() == node;
-            if (ends) {
-                recovery.end(recovery.to() == node ? DropReason.RECEIVER_DOWN : null);
-            }
-            return ends;
-        });
+        for (LossRecovery recovery : recoveries.involving(node)) {
+            recovery.end(recovery.to() == node ? DropReason.RECEIVER_DOWN : null);
+            recoveries.remove(recovery.from(), recovery.to());
+        }
     }
 
     @Override
     public boolean reset(int node, int peer) {
-        List<LossRecovery> affected = recoveries.values().stream()
+        List<LossRecovery> affected = recoveries.involving(node).stream()
                 .filter(stream -> (stream.from() == node && (peer < 0 || stream.to() == peer))
                         || (stream.to() == node && (peer < 0 || stream.from() == peer)))
                 .toList();
@@ -123,7 +118,7 @@ final class InOrderTransport implements Transport {
 
     /** Ends a stream's loss recovery once no message is missing. */
     void endRecovery(LossRecovery recovery) {
-        recoveries.remove(key(recovery.from(), recovery.to()));
+        recoveries.remove(recovery.from(), recovery.to());
         lastArrival.release(recovery.from(), recovery.to(), recovery.lastArrivalNanos());
     }
 
@@ -135,7 +130,7 @@ final class InOrderTransport implements Transport {
     }
 
     private void end(int from, int to) {
-        LossRecovery recovery = recoveries.remove(key(from, to));
+        LossRecovery recovery = recoveries.remove(from, to);
         if (recovery != null) {
             recovery.end(null);
         }
@@ -143,15 +138,11 @@ final class InOrderTransport implements Transport {
     }
 
     private LossRecovery recoveryOf(int from, int to) {
-        LossRecovery recovery = recoveries.get(key(from, to));
+        LossRecovery recovery = recoveries.get(from, to);
         if (recovery == null) {
             recovery = new LossRecovery(this, pipeline, timing, from, to, lastArrival.hold(from, to));
-            recoveries.put(key(from, to), recovery);
+            recoveries.put(from, to, recovery);
         }
         return recovery;
-    }
-
-    private static long key(int from, int to) {
-        return (long) from << 32 | to;
     }
 }

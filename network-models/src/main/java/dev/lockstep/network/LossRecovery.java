@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LossRecovery {
 
+    /** In a partition of a large cluster, very many streams hold a few messages each. */
+    private static final int INITIAL_CAPACITY = 3;
+
     private final InOrderTransport transport;
     private final LinkPipeline pipeline;
     private final RetransmissionTiming timing;
@@ -20,10 +23,10 @@ final class LossRecovery {
     private final long ackDelayNanos;
 
     /** All messages from the oldest missing one onward, in stream order. */
-    private final Queue<Segment> inOrder = new ArrayDeque<>();
+    private final Queue<Segment> inOrder = new ArrayDeque<>(INITIAL_CAPACITY);
 
     /** The messages that were lost or have not been sent yet. */
-    private final Queue<Segment> missing = new ArrayDeque<>();
+    private final Queue<Segment> missing = new ArrayDeque<>(INITIAL_CAPACITY);
 
     private @Nullable Flight flight;
     private long lastArrivalNanos;
