@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import com.google.common.io.CharStreams;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -57,6 +58,7 @@ public final class CommandSession {
 
     private static final String REPORT_OPTION = "--report";
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
+    private static final long SHUTDOWN_POLL_MILLIS = 50;
 
     private final Terminal terminal;
     private final JsonOption json = new JsonOption();
@@ -74,6 +76,7 @@ public final class CommandSession {
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Thread shutdownHook;
     private volatile boolean isInterrupted;
+    private volatile boolean isExpendable;
     private @Nullable WatchedRun watched;
 
     public CommandSession(Terminal terminal) {
@@ -370,6 +373,19 @@ public final class CommandSession {
         }
     }
 
+    /**
+     * Runs work that needs no clean-up, such as a simulation. If it has not returned by the end of the {@link GracePeriod}
+     * after Ctrl-C, the process exits without its result. That covers every phase that does not poll.
+     */
+    public <T> T expendable(Supplier<T> work) {
+        isExpendable = true;
+        try {
+            return work.get();
+        } finally {
+            isExpendable = false;
+        }
+    }
+
     public boolean isInterrupted() {
         return isInterrupted;
     }
@@ -417,12 +433,20 @@ public final class CommandSession {
             return;
         }
         stopActions.forEach(Runnable::run);
-        try {
-            if (!closed.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        awaitClose(GracePeriod.start());
+    }
+
+    /** Waits until an interrupted process may exit. */
+    void awaitClose(GracePeriod grace) {
+        long startNanos = System.nanoTime();
+        while (!Uninterruptibles.awaitUninterruptibly(closed, SHUTDOWN_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (grace.isOver() && isExpendable) {
+                reportUnfinished();
+                return;
+            } else if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(SHUTDOWN_TIMEOUT_SECONDS)) {
                 warn("the command did not stop within " + SHUTDOWN_TIMEOUT_SECONDS + " s and was terminated");
+                return;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -224,7 +224,7 @@ final class TerminalSession implements ExperimentSession {
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             ProgressListener listener = ProgressListener.both(
                     ProgressListener.both(position, progress), run.stoppingWhen(session::isInterrupted));
-            result = session.watchingInterrupt(() -> execute(run, listener));
+            result = interruptibly(() -> execute(run, listener));
         }
         forecast.close();
         session.requireNotAbandoned();
@@ -244,6 +244,12 @@ final class TerminalSession implements ExperimentSession {
         count(scenario, result);
         thresholds.add(result, windows, "with seed " + seed);
         return result;
+    }
+
+    /** With {@code --out}, Ctrl-C waits for the partial result, so that it can be saved. */
+    private <T> T interruptibly(Supplier<T> simulation) {
+        return session.watchingInterrupt(
+                artifacts.folder() == null ? () -> session.expendable(simulation) : simulation);
     }
 
     private void count(Scenario ofRun, RunResult result) {
@@ -270,7 +276,7 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public List<RunResult> runTrials(int count, IntFunction<Trial> trialOf) {
         output.beforeRun();
-        return session.watchingInterrupt(() -> trialResults(count, trialOf));
+        return interruptibly(() -> trialResults(count, trialOf));
     }
 
     private List<RunResult> trialResults(int count, IntFunction<Trial> trialOf) {

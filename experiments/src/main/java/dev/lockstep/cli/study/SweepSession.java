@@ -26,6 +26,7 @@ import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a sweep on the command line: shows progress, saves the runs and reports the results. */
@@ -149,7 +150,8 @@ final class SweepSession {
                 + forecast.runs()
                 + " runs"));
 
-        return execution.run(sink, progress::begin);
+        Supplier<SweepResult> runs = () -> execution.run(sink, progress::begin);
+        return execution.isSimulatedLocally() ? session.expendable(runs) : runs.get();
     }
 
     private void follow(SweepRun run, Recorder recorder, SweepProgress progress) {

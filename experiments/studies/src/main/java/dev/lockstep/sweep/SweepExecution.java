@@ -188,6 +188,12 @@ public final class SweepExecution {
         return executor instanceof RealArms arms ? arms.take(run.index()) : Optional.empty();
     }
 
+    /** Returns whether all runs are simulations in this process, which leave nothing behind if it exits. */
+    @Internal
+    public boolean isSimulatedLocally() {
+        return !(executor instanceof RealArms || executor instanceof RemoteRuns);
+    }
+
     /** Returns whether a reported run is new, as opposed to restored from a stored row. */
     @Internal
     public boolean isNew(SweepRun run) {
