@@ -34,10 +34,10 @@ mutants:
     fault: neither sends what it has newer, nor asks for what it has older
     known: model of Demers et al. 1987, section 1.3
     edits:
-      - in: gossip/antientropy/Exchange
-        replace: if (mine.isNewerThan(others.get(mine.key()))) {
-        by: if (!others.containsKey(mine.key())) {
-      - in: gossip/antientropy/Exchange
+      - in: gossip/antientropy/Difference
+        replace: if (mine.isNewerThan(other)) {
+        by: if (other == null) {
+      - in: gossip/antientropy/Difference
         replace: if (mine == null || (!mine.isNewerThan(other) && mine.contentHash() != other.hash())) {
         by: if (mine == null) {
   - name: version-from-the-clock-alone

@@ -5,7 +5,6 @@ import dev.lockstep.node.Derived;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
-import dev.lockstep.random.Mix;
 import java.util.List;
 
 /**
@@ -79,19 +78,25 @@ sealed interface AntiEntropyMessage extends Message {
             Version version,
             long activatedNanos,
             long hash,
-            @Derived long keyTextHash) {
+            @Derived long keyTextHash,
+            @Derived long keyHash,
+            @Derived long keyPrefix,
+            @Derived int wireBytes) {
 
         KeyVersion(String key, Version version, long activatedNanos, long hash) {
-            this(key, version, activatedNanos, hash, ContentHash.hash(key));
+            this(
+                    key,
+                    version,
+                    activatedNanos,
+                    hash,
+                    ContentHash.hash(key),
+                    Entry.keyHash(key),
+                    KeyPrefix.of(key),
+                    sizeOf(key, version, activatedNanos));
         }
 
         static KeyVersion of(Entry entry) {
             return entry.summary();
-        }
-
-        /** Returns the {@link Entry#keyHash(String)} of the key. */
-        long keyHash() {
-            return Mix.mix64(keyTextHash);
         }
 
         @Override
@@ -100,7 +105,11 @@ sealed interface AntiEntropyMessage extends Message {
                     + hash + "]";
         }
 
-        int wireBytes() {
+        int compareKeyTo(KeyVersion other) {
+            return KeyPrefix.compare(key, keyPrefix, other.key, other.keyPrefix);
+        }
+
+        private static int sizeOf(String key, Version version, long activatedNanos) {
             int awakened = activatedNanos == version.timeNanos() ? 0 : Long.BYTES;
             return key.length() + 1 + Version.WIRE_BYTES + awakened + Long.BYTES;
         }

@@ -34,7 +34,10 @@ final class AntiEntropyMetrics {
                     .absentWhen("nothing was written")
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.count("writes", "Values that clients wrote.").neutral(),
-            Metric.count("deletes", "Deletions by clients.").neutral(),
+            Metric.count(
+                            "deletes",
+                            "Values that clients deleted. Enable deletions with the workload's operations.writes.delete.")
+                    .neutral(),
             Metric.count("exchanges", "Exchanges started.").neutral(),
             Metric.count("exchangesOfEqualMaps", "Exchanges between replicas that were already equal.")
                     .neutral(),
@@ -44,7 +47,7 @@ final class AntiEntropyMetrics {
                     .lowerIsBetter(),
             Metric.count(
                             "deletedKeysThatAreBack",
-                            "Deleted keys for which a live replica has an older value at the end.")
+                            "Deleted keys for which a live replica ends with an older value: resurrected, or not yet deleted there.")
                     .lowerIsBetter(),
             Metric.count("certificatesAsleep", "Death certificates that became dormant.")
                     .neutral(),

@@ -107,11 +107,12 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowCon
 
     @Override
     public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
+        KeyNumbers keys = new KeyNumbers();
         return List.of(
                 new ConvergenceMeasure(cluster),
                 new ExchangeMeasure(),
-                new DeletionMeasure(cluster),
-                new WriteSpreadMeasure(cluster));
+                new DeletionMeasure(cluster, keys),
+                new WriteSpreadMeasure(cluster, keys));
     }
 
     @Override

@@ -23,8 +23,8 @@ final class DeletionMeasure implements Measure {
     private long reactivated;
     private long discarded;
 
-    DeletionMeasure(Cluster cluster) {
-        values = new ReplicaVersions(cluster);
+    DeletionMeasure(Cluster cluster, KeyNumbers keys) {
+        values = new ReplicaVersions(cluster, keys);
     }
 
     @Override

@@ -27,6 +27,10 @@ final class DormantCertificates {
         return byKey.get(key);
     }
 
+    boolean isEmpty() {
+        return byKey.isEmpty();
+    }
+
     void remove(String key) {
         byKey.remove(key);
     }

@@ -1,98 +1,175 @@
 package dev.lockstep.gossip.antientropy;
 
-import static dev.lockstep.node.NodeAssertions.checkBelow;
-
-import java.util.Comparator;
+import dev.lockstep.gossip.antientropy.AntiEntropyMessage.KeyVersion;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's entries by key. It uses only four bytes per slot, because every replica stores every key. Linear probing
- * starts from the leading bits of the key's hash; those bits also select the {@link HashTree} leaf, so the entries of a
- * leaf are adjacent.
+ * A replica's entries, in the order in which an exchange lists them: by {@link HashTree} leaf, and then by key.
+ *
+ * <p>The leading bits of a key's hash select its bucket. A bucket is one leaf, or a range of leaves while the table is small.
+ * Adjacent buckets share an array, called a block, so an entry takes little more than four bytes and an insertion moves few
+ * others.
  */
 final class EntryTable {
 
-    private static final int MIN_BITS = 3;
-    private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
+    private static final int MIN_BUCKET_BITS = 4;
+    private static final int MAX_BLOCK_BITS = 4;
+    private static final int GROWTH_BITS = 2;
+    private static final Entry[] EMPTY = {};
 
-    private int bits = MIN_BITS;
-    private @Nullable Entry[] slots = new Entry[1 << MIN_BITS];
+    private final int leafBits;
+    private int bucketBits = MIN_BUCKET_BITS;
+    /** The base 2 logarithm of the number of buckets in a block. */
+    private int blockBits;
+
+    private Entry[][] blocks = emptyBlocks(1 << MIN_BUCKET_BITS);
+    /** For each bucket, the position in its block after its last entry. */
+    private int[] ends = new int[1 << MIN_BUCKET_BITS];
+
     private int size;
 
-    @Nullable
-    Entry get(String key) {
-        return get(key, Entry.keyHash(key));
+    EntryTable(int leafBits) {
+        this.leafBits = leafBits;
     }
 
     @Nullable
-    Entry get(String key, long keyHash) {
-        return slots[slotOf(key, keyHash)];
+    Entry get(String key) {
+        return get(key, Entry.keyHash(key), KeyPrefix.of(key));
+    }
+
+    @Nullable
+    Entry get(KeyVersion other) {
+        return get(other.key(), other.keyHash(), other.keyPrefix());
+    }
+
+    private @Nullable Entry get(String key, long keyHash, long keyPrefix) {
+        int position = search(key, keyHash, keyPrefix);
+        return position < 0 ? null : block(bucketOf(keyHash))[position];
     }
 
     /** Adds an entry, replacing any entry with the same key. */
     void put(Entry entry) {
-        checkBelow(size, slots.length, "a free slot ends every search");
-        int slot = slotOf(entry.key(), entry.keyHash());
-        size += slots[slot] == null ? 1 : 0;
-        slots[slot] = entry;
-        if (3L * size > 2L * slots.length) {
-            @Nullable Entry[] old = slots;
-            slots = new Entry[1 << ++bits];
-            for (Entry moved : old) {
-                if (moved != null) {
-                    slots[slotOf(moved.key(), moved.keyHash())] = moved;
-                }
-            }
+        int bucket = bucketOf(entry.keyHash());
+        int position = search(entry.key(), entry.keyHash(), entry.summary().keyPrefix());
+        if (position >= 0) {
+            block(bucket)[position] = entry;
+            return;
+        }
+        insert(bucket, ~position, entry);
+        if (++size > 2 * ends.length && bucketBits < leafBits) {
+            splitBuckets();
         }
     }
 
     void remove(String key) {
-        int slot = slotOf(key, Entry.keyHash(key));
-        size -= slots[slot] == null ? 0 : 1;
-        slots[slot] = null;
-        // reinsert the rest of the probe cluster, whose lookups may pass through the freed slot
-        for (int later = next(slot); slots[later] != null; later = next(later)) {
-            Entry moved = Objects.requireNonNull(slots[later]);
-            slots[later] = null;
-            slots[slotOf(moved.key(), moved.keyHash())] = moved;
+        long keyHash = Entry.keyHash(key);
+        int position = search(key, keyHash, KeyPrefix.of(key));
+        if (position >= 0) {
+            int bucket = bucketOf(keyHash);
+            Entry[] block = block(bucket);
+            System.arraycopy(block, position + 1, block, position, block.length - position - 1);
+            resize(bucket, -1);
+            size--;
         }
     }
 
-    /** Appends the entries whose key hash starts with the given prefix, sorted by key. */
-    void collect(int prefix, int prefixBits, List<Entry> into) {
-        int first = into.size();
-        int slot = home((long) prefix << (Long.SIZE - prefixBits));
-        int homes = 1 << Math.max(0, bits - prefixBits);
-        for (int seen = 0; seen < slots.length && (seen < homes || slots[slot] != null); seen++) {
-            Entry entry = slots[slot];
-            if (entry != null && entry.keyHash() >>> (Long.SIZE - prefixBits) == prefix) {
-                into.add(entry);
+    /** Appends the entries of a leaf, sorted by key. A leaf that does not exist has none. */
+    void collect(int leaf, List<Entry> into) {
+        if (leaf >>> leafBits != 0) {
+            return;
+        }
+        int bucket = leaf >>> (leafBits - bucketBits);
+        Entry[] block = block(bucket);
+        for (int position = start(bucket); position < ends[bucket]; position++) {
+            if (bucketBits == leafBits || leafOf(block[position].keyHash()) == leaf) {
+                into.add(block[position]);
             }
-            slot = next(slot);
-        }
-        if (into.size() - first > 1) {
-            into.subList(first, into.size()).sort(BY_KEY);
         }
     }
 
-    /** Returns the slot that holds the key, or the empty slot where it would be inserted. */
-    private int slotOf(String key, long keyHash) {
-        int slot = home(keyHash);
-        for (Entry entry = slots[slot];
-                entry != null && !(entry.keyHash() == keyHash && entry.key().equals(key));
-                entry = slots[slot]) {
-            slot = next(slot);
+    /** Returns the position of a key in its block, or the complement of the position where it would be inserted. */
+    private int search(String key, long keyHash, long keyPrefix) {
+        int bucket = bucketOf(keyHash);
+        Entry[] block = block(bucket);
+        int low = start(bucket);
+        int high = ends[bucket];
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            Entry entry = block[middle];
+            int order = leafOf(entry.keyHash()) - leafOf(keyHash);
+            if (order == 0) {
+                order = KeyPrefix.compare(entry.key(), entry.summary().keyPrefix(), key, keyPrefix);
+            }
+            if (order == 0) {
+                return middle;
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
-        return slot;
+        return ~low;
     }
 
-    private int home(long keyHash) {
-        return (int) (keyHash >>> (Long.SIZE - bits));
+    private void insert(int bucket, int position, Entry entry) {
+        Entry[] block = block(bucket);
+        int used = ends[lastOfBlock(bucket)];
+        if (used == block.length) {
+            block = Arrays.copyOf(block, 2 * used + 4);
+            blocks[bucket >>> blockBits] = block;
+        }
+        System.arraycopy(block, position, block, position + 1, used - position);
+        block[position] = entry;
+        resize(bucket, 1);
     }
 
-    private int next(int slot) {
-        return (slot + 1) & (slots.length - 1);
+    private void resize(int bucket, int change) {
+        for (int moved = lastOfBlock(bucket); moved >= bucket; moved--) {
+            ends[moved] += change;
+        }
+    }
+
+    private void splitBuckets() {
+        List<Entry> entries = new ArrayList<>(size);
+        for (int first = 0; first < ends.length; first = lastOfBlock(first) + 1) {
+            entries.addAll(Arrays.asList(block(first)).subList(0, ends[lastOfBlock(first)]));
+        }
+        bucketBits += GROWTH_BITS;
+        blockBits = Math.min(MAX_BLOCK_BITS, bucketBits - MIN_BUCKET_BITS);
+        ends = new int[1 << bucketBits];
+        blocks = emptyBlocks(ends.length >>> blockBits);
+        for (Entry entry : entries) {
+            int bucket = bucketOf(entry.keyHash());
+            insert(bucket, ends[bucket], entry);
+        }
+    }
+
+    private Entry[] block(int bucket) {
+        return blocks[bucket >>> blockBits];
+    }
+
+    private int start(int bucket) {
+        return (bucket & ((1 << blockBits) - 1)) == 0 ? 0 : ends[bucket - 1];
+    }
+
+    private int lastOfBlock(int bucket) {
+        return bucket | ((1 << blockBits) - 1);
+    }
+
+    private int bucketOf(long keyHash) {
+        return (int) (keyHash >>> (Long.SIZE - bucketBits));
+    }
+
+    private int leafOf(long keyHash) {
+        return (int) (keyHash >>> (Long.SIZE - leafBits));
+    }
+
+    private static Entry[][] emptyBlocks(int count) {
+        Entry[][] blocks = new Entry[count][];
+        Arrays.fill(blocks, EMPTY);
+        return blocks;
     }
 }

@@ -8,9 +8,7 @@ import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Direction;
 import dev.lockstep.node.NodeContext;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * One replica's side of the reconciliation protocol. The two sides take turns descending the hash tree. The receiver of
@@ -44,9 +42,9 @@ final class Exchange {
         int[] different = new int[theirs.indexes().length];
         int count = 0;
         for (int i = 0; i < theirs.indexes().length; i++) {
-            if (tree.hash(theirs.level(), theirs.indexes()[i]) != theirs.hashes()[i]) {
-                different[count++] = theirs.indexes()[i];
-            }
+            // without a branch, which would be unpredictable
+            different[count] = theirs.indexes()[i];
+            count += tree.hash(theirs.level(), theirs.indexes()[i]) == theirs.hashes()[i] ? 0 : 1;
         }
         if (count == 0) {
             context.emit(new AntiEntropyEvent.FoundEqual());
@@ -59,26 +57,13 @@ final class Exchange {
 
     /** Replies to a peer's keys with newer entries and requests for missing ones, as far as the direction allows. */
     void keys(NodeContext context, int from, Keys theirs) {
-        Map<String, KeyVersion> others = new LinkedHashMap<>(2 * theirs.keys().size());
-        theirs.keys().forEach(key -> others.put(key.key(), key));
-        reactivateCertificates(context, theirs.keys());
-        List<Entry> newer = new ArrayList<>();
-        for (Entry mine : map.entries(theirs.leaves())) {
-            if (mine.isNewerThan(others.get(mine.key()))) {
-                newer.add(mine);
-            }
+        if (map.hasDormantCertificates()) {
+            reactivateCertificates(context, theirs.keys());
         }
-        List<String> wanted = new ArrayList<>();
-        others.forEach((key, other) -> {
-            Entry mine = map.find(other);
-            if (mine == null || (!mine.isNewerThan(other) && mine.contentHash() != other.hash())) {
-                wanted.add(key);
-            }
-        });
-        wanted.sort(null);
+        Difference difference = new Difference(map, theirs);
         boolean isInitiator = theirs.initiator() == self;
-        List<Entry> sent = maySend(isInitiator) ? newer : List.of();
-        List<String> requested = maySend(!isInitiator) ? wanted : List.of();
+        List<Entry> sent = maySend(isInitiator) ? difference.newerEntries() : List.of();
+        List<String> requested = maySend(!isInitiator) ? difference.wantedKeys() : List.of();
         if (!sent.isEmpty() || !requested.isEmpty()) {
             context.send(from, new Entries(theirs.initiator(), sent, requested));
         }
@@ -103,7 +88,7 @@ final class Exchange {
 
     /** Sends the entries that the peer requested. */
     void sendRequested(NodeContext context, int from, Entries theirs) {
-        List<Entry> entries = new ArrayList<>();
+        List<Entry> entries = new ArrayList<>(theirs.wanted().size());
         for (String key : theirs.wanted()) {
             Entry mine = map.find(key);
             if (mine != null) {
@@ -120,19 +105,23 @@ final class Exchange {
     }
 
     private Keys keys(int initiator, int[] leaves) {
-        List<KeyVersion> keys = new ArrayList<>();
-        for (Entry entry : map.entries(leaves)) {
-            keys.add(KeyVersion.of(entry));
+        List<Entry> entries = map.entries(leaves);
+        KeyVersion[] keys = new KeyVersion[entries.size()];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = KeyVersion.of(entries.get(i));
         }
-        return new Keys(initiator, leaves, List.copyOf(keys));
+        return new Keys(initiator, leaves, List.of(keys));
     }
 
     private Compare children(int initiator, int level, int[] parents, int count) {
         int[] indexes = new int[count * HashTree.FAN_OUT];
         long[] hashes = new long[indexes.length];
-        for (int i = 0; i < indexes.length; i++) {
-            indexes[i] = parents[i / HashTree.FAN_OUT] * HashTree.FAN_OUT + i % HashTree.FAN_OUT;
-            hashes[i] = map.tree().hash(level, indexes[i]);
+        for (int i = 0; i < count; i++) {
+            int first = i * HashTree.FAN_OUT;
+            for (int child = 0; child < HashTree.FAN_OUT; child++) {
+                indexes[first + child] = parents[i] * HashTree.FAN_OUT + child;
+            }
+            map.tree().copySiblings(level, indexes[first], hashes, first);
         }
         return new Compare(initiator, level, indexes, hashes);
     }

@@ -26,6 +26,10 @@ final class HashTree {
     /** For each parent of leaves, the hashes of its used leaves in order. */
     private final long[][] leaves;
 
+    private int usedLeafCount;
+    /** The hashes of all leaves. They replace {@link #leaves} once a quarter of the leaves are used. */
+    private long[] denseLeaves = NO_LEAVES;
+
     /**
      * Creates the tree of an empty map.
      *
@@ -54,7 +58,22 @@ final class HashTree {
         if (level < depth) {
             return levels[level][index];
         }
+        if (denseLeaves.length > 0) {
+            return denseLeaves[index];
+        }
         return isUsed(index) ? leaves[index >>> BITS][position(index)] : 0;
+    }
+
+    /** Copies the hashes of {@link #FAN_OUT} tree nodes, starting with the given one. */
+    void copySiblings(int level, int firstIndex, long[] into, int offset) {
+        long[] hashes = level < depth ? levels[level] : denseLeaves;
+        if (hashes.length > 0) {
+            System.arraycopy(hashes, firstIndex, into, offset, FAN_OUT);
+            return;
+        }
+        for (int i = 0; i < FAN_OUT; i++) {
+            into[offset + i] = hash(level, firstIndex + i);
+        }
     }
 
     /** Returns the number of leading bits of a key's hash that select its leaf. */
@@ -68,9 +87,23 @@ final class HashTree {
 
     /** Adds an entry's hash to a leaf or removes it; with XOR these are the same operation. */
     void toggle(int leaf, long entryHash) {
+        if (denseLeaves.length > 0) {
+            denseLeaves[leaf] ^= entryHash;
+        } else {
+            toggleSparse(leaf, entryHash);
+        }
+        int index = leaf;
+        for (int level = depth - 1; level >= 0; level--) {
+            index >>>= BITS;
+            levels[level][index] ^= entryHash;
+        }
+    }
+
+    private void toggleSparse(int leaf, long entryHash) {
         int index = leaf >>> BITS;
         int position = position(leaf);
         if (!isUsed(leaf)) {
+            usedLeafCount++;
             long[] fewer = leaves[index];
             leaves[index] = new long[fewer.length + 1];
             System.arraycopy(fewer, 0, leaves[index], 0, position);
@@ -79,9 +112,11 @@ final class HashTree {
         }
         checkEqual(leaves[index].length, Integer.bitCount(usedLeaves[index]), "each used leaf has a hash");
         leaves[index][position] ^= entryHash;
-        for (int level = depth - 1; level >= 0; level--) {
-            levels[level][index] ^= entryHash;
-            index >>>= BITS;
+        if (4 * usedLeafCount > FAN_OUT * leaves.length) {
+            long[] all = new long[FAN_OUT * leaves.length];
+            Arrays.setAll(all, each -> hash(depth, each));
+            denseLeaves = all;
+            Arrays.fill(leaves, NO_LEAVES);
         }
     }
 

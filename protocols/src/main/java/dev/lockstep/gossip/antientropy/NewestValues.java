@@ -30,7 +30,7 @@ final class NewestValues implements Agreement {
 
     NewestValues(Cluster cluster) {
         replicas = cluster.replicas();
-        values = new ReplicaVersions(cluster);
+        values = new ReplicaVersions(cluster, new KeyNumbers());
     }
 
     @Override

@@ -19,7 +19,7 @@ final class ReplicaMap {
     private final Certificates retention;
     private final int self;
     private final int replicas;
-    private final EntryTable table = new EntryTable();
+    private final EntryTable table;
 
     /** The expiry queue of active certificates. It may contain certificates that have since been superseded. */
     private final PriorityQueue<Entry> certificates = DormantCertificates.byActivation();
@@ -40,6 +40,7 @@ final class ReplicaMap {
     /** Creates an empty map for replica {@code self} of {@code replicas}. */
     ReplicaMap(int treeDepth, Certificates retention, int self, int replicas) {
         this.tree = new HashTree(treeDepth);
+        this.table = new EntryTable(tree.leafBits());
         this.retention = retention;
         this.self = self;
         this.replicas = replicas;
@@ -57,7 +58,7 @@ final class ReplicaMap {
     /** Returns the entry for the key of a peer's version. */
     @Nullable
     Entry find(KeyVersion other) {
-        return table.get(other.key(), other.keyHash());
+        return table.get(other);
     }
 
     /** Returns a version newer than any that this replica has seen. */
@@ -70,7 +71,7 @@ final class ReplicaMap {
         if (reactivate(KeyVersion.of(entry), clockNanos)) {
             return Stored.CANCELLED;
         }
-        Entry before = table.get(entry.key(), entry.keyHash());
+        Entry before = table.get(KeyVersion.of(entry));
         boolean isNewer = entry.isNewerThan(before == null ? null : KeyVersion.of(before));
         if (!isNewer || (entry.isCertificate() && retention.isExpired(entry, clockNanos))) {
             return Stored.OBSOLETE;
@@ -93,6 +94,10 @@ final class ReplicaMap {
         dormant.remove(other.key());
         put(certificate.reactivated(clockNanos), find(other.key()));
         return true;
+    }
+
+    boolean hasDormantCertificates() {
+        return !dormant.isEmpty();
     }
 
     /** Makes expired certificates dormant or discards them, and returns the counts. */
@@ -123,9 +128,9 @@ final class ReplicaMap {
 
     /** Returns the entries in the given leaves, ordered by leaf and then by key. */
     List<Entry> entries(int[] leaves) {
-        List<Entry> entries = new ArrayList<>();
+        List<Entry> entries = new ArrayList<>(3 * leaves.length);
         for (int index : leaves) {
-            table.collect(index, tree.leafBits(), entries);
+            table.collect(index, entries);
         }
         return entries;
     }

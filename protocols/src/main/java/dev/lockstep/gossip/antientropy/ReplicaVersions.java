@@ -1,69 +1,142 @@
 package dev.lockstep.gossip.antientropy;
 
-import dev.lockstep.node.LookupOnly;
 import dev.lockstep.protocol.Cluster;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.BitSet;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An observer's record of the version of each key on each replica. Keys spread to all replicas, and a replica stores many
- * in one exchange, so each replica has a dense array indexed by the number of the key.
+ * An observer's record of the version of each key on each replica. Replicas mostly agree, so each version that some replica
+ * holds has one row, and a replica has one bit per row. The rows of a key form a linked list, the latest first. They are stored
+ * in parallel arrays, which are small enough to stay in the processor's cache.
  */
-@LookupOnly("the number of a key is found by its name")
 final class ReplicaVersions {
 
-    private static final Version[] NONE = {};
+    /** The row that ends each list. Its version is null. */
+    private static final int NONE = 0;
 
-    private final Map<String, Integer> numbers = new HashMap<>();
-    private final @Nullable Version[][] byReplica;
+    private final KeyNumbers keys;
+    private final BitSet[] rowsByReplica;
+    private int[] firstRowByKey = {};
 
-    ReplicaVersions(Cluster cluster) {
-        byReplica = new Version[cluster.replicas()][];
-        Arrays.fill(byReplica, NONE);
+    private @Nullable Version[] versions = new Version[1];
+    private int[] holderCounts = new int[1];
+    private int[] nextRows = new int[1];
+    private int firstFreeRow = NONE;
+
+    ReplicaVersions(Cluster cluster, KeyNumbers keys) {
+        this.keys = keys;
+        rowsByReplica = new BitSet[cluster.replicas()];
+        Arrays.setAll(rowsByReplica, replica -> new BitSet());
     }
 
     /** Sets a version, or removes it if {@code version} is null, and returns the previous one. */
     @Nullable
     Version put(int replica, String key, @Nullable Version version) {
-        Integer number = numbers.get(key);
-        if (number == null) {
-            if (version == null) {
-                return null;
-            }
-            number = numbers.size();
-            numbers.put(key, number);
+        int number = keys.number(key);
+        Version previous = remove(replica, number);
+        if (version != null) {
+            int row = rowOf(number, version);
+            holderCounts[row]++;
+            rowsByReplica[replica].set(row);
         }
-        if (number >= byReplica[replica].length) {
-            byReplica[replica] = Arrays.copyOf(byReplica[replica], numbers.size() + numbers.size() / 4);
-        }
-        Version previous = byReplica[replica][number];
-        byReplica[replica][number] = version;
         return previous;
     }
 
     @Nullable
     Version get(int replica, String key) {
-        Integer number = numbers.get(key);
-        return number == null || number >= byReplica[replica].length ? null : byReplica[replica][number];
+        return versions[heldRow(replica, keys.find(key))];
     }
 
     /** Removes all versions of a replica. Does nothing for a client. */
     void clear(int node) {
-        if (node < byReplica.length) {
-            byReplica[node] = NONE;
+        if (node < rowsByReplica.length) {
+            for (int key = 0; !rowsByReplica[node].isEmpty(); key++) {
+                remove(node, key);
+            }
         }
     }
 
     /** Returns whether any replica has an older version of the key than the given one. */
     boolean hasOlder(String key, Version than) {
-        for (int replica = 0; replica < byReplica.length; replica++) {
-            Version version = get(replica, key);
-            if (version != null && version.compareTo(than) < 0) {
+        for (int row = firstRow(keys.find(key)); row != NONE; row = nextRows[row]) {
+            if (Objects.requireNonNull(versions[row]).compareTo(than) < 0) {
                 return true;
             }
         }
         return false;
+    }
+
+    private int firstRow(int key) {
+        return key == KeyNumbers.ABSENT || key >= firstRowByKey.length ? NONE : firstRowByKey[key];
+    }
+
+    private int heldRow(int replica, int key) {
+        int row = firstRow(key);
+        while (row != NONE && !rowsByReplica[replica].get(row)) {
+            row = nextRows[row];
+        }
+        return row;
+    }
+
+    private @Nullable Version remove(int replica, int key) {
+        int row = heldRow(replica, key);
+        Version version = versions[row];
+        if (row != NONE) {
+            rowsByReplica[replica].clear(row);
+            if (--holderCounts[row] == 0) {
+                freeRow(key, row);
+            }
+        }
+        return version;
+    }
+
+    private int rowOf(int key, Version version) {
+        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
+            if (Objects.equals(version, versions[row])) {
+                return row;
+            }
+        }
+        return addRow(key, version);
+    }
+
+    private int addRow(int key, Version version) {
+        if (key >= firstRowByKey.length) {
+            firstRowByKey = Arrays.copyOf(firstRowByKey, 2 * key + 1);
+        }
+        if (firstFreeRow == NONE) {
+            grow();
+        }
+        int row = firstFreeRow;
+        firstFreeRow = nextRows[row];
+        versions[row] = version;
+        nextRows[row] = firstRowByKey[key];
+        firstRowByKey[key] = row;
+        return row;
+    }
+
+    private void freeRow(int key, int row) {
+        int before = firstRowByKey[key];
+        if (before == row) {
+            firstRowByKey[key] = nextRows[row];
+        } else {
+            while (nextRows[before] != row) {
+                before = nextRows[before];
+            }
+            nextRows[before] = nextRows[row];
+        }
+        nextRows[row] = firstFreeRow;
+        firstFreeRow = row;
+    }
+
+    private void grow() {
+        firstFreeRow = versions.length;
+        versions = Arrays.copyOf(versions, 2 * versions.length);
+        holderCounts = Arrays.copyOf(holderCounts, versions.length);
+        nextRows = Arrays.copyOf(nextRows, versions.length);
+        for (int row = firstFreeRow; row < versions.length - 1; row++) {
+            nextRows[row] = row + 1;
+        }
     }
 }

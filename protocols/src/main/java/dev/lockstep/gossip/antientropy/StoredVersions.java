@@ -26,8 +26,9 @@ final class StoredVersions {
         boolean replacedCertificate;
 
         Data(Cluster cluster) {
-            versions = new ReplicaVersions(cluster);
-            certificates = new ReplicaVersions(cluster);
+            KeyNumbers keys = new KeyNumbers();
+            versions = new ReplicaVersions(cluster, keys);
+            certificates = new ReplicaVersions(cluster, keys);
         }
     }
 

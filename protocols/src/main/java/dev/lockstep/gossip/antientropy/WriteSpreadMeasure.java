@@ -6,8 +6,10 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.SpreadMeasure;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -22,9 +24,16 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     /** The sampling rate halves with each multiple of this many unfinished writes, which bounds the memory in a partition. */
     private static final int WRITES_PER_HALVING = 16_384;
 
+    /** How many of a key's newest writes are tried before its tree is searched. */
+    private static final int MAX_LINEAR_STEPS = 3;
+
     private final Cluster cluster;
     private final BitSet up = new BitSet();
-    private final Map<String, Key> keys = new LinkedHashMap<>();
+    private final KeyNumbers numbers;
+    private final List<Key> keys = new ArrayList<>();
+    /** The last pending write of each key. Most updates store this one, and need not read the {@link Key}. */
+    private @Nullable Write[] newestByKey = new Write[0];
+
     private final SpreadTimes times = new SpreadTimes();
     private LongPredicate window = startNanos -> true;
     private int unfinished;
@@ -32,7 +41,23 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     private long lastFinishNanos;
 
     /** A sampled write, which stands for {@code weight} writes. */
-    private record Write(long startNanos, long weight, BitSet missing) {}
+    private static final class Write {
+        final Version version;
+        final long startNanos;
+        final long weight;
+        final BitSet missing;
+
+        /** The preceding pending write of the key. */
+        @Nullable
+        Write older;
+
+        Write(Version version, long startNanos, long weight, BitSet missing) {
+            this.version = version;
+            this.startNanos = startNanos;
+            this.weight = weight;
+            this.missing = missing;
+        }
+    }
 
     private static final class Key {
         /** A replica that is missing for one version is missing for all newer ones. */
@@ -46,8 +71,9 @@ final class WriteSpreadMeasure implements SpreadMeasure {
         }
     }
 
-    WriteSpreadMeasure(Cluster cluster) {
+    WriteSpreadMeasure(Cluster cluster, KeyNumbers numbers) {
         this.cluster = cluster;
+        this.numbers = numbers;
     }
 
     @Override
@@ -58,20 +84,34 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored) {
-            Key key = keys.computeIfAbsent(stored.key(), name -> new Key());
+            int key = number(stored.key());
             if (stored.isWrite()) {
                 begin(key, stored.version(), timeNanos);
             }
-            release(key, key.pending.floorEntry(stored.version()), node, timeNanos);
+            release(key, newestUpTo(key, stored.version()), node, timeNanos);
         } else if (event instanceof NodeLifecycle.Started && cluster.isReplica(node)) {
             up.set(node);
         } else if (event instanceof NodeLifecycle.Crashed && cluster.isReplica(node)) {
             up.clear(node);
-            keys.values().forEach(key -> release(key, key.pending.lastEntry(), node, timeNanos));
+            for (int key = 0; key < keys.size(); key++) {
+                release(key, newestByKey[key], node, timeNanos);
+            }
         }
     }
 
-    private void begin(Key key, Version version, long timeNanos) {
+    private int number(String name) {
+        int number = numbers.number(name);
+        while (keys.size() <= number) {
+            keys.add(new Key());
+        }
+        if (number >= newestByKey.length) {
+            newestByKey = Arrays.copyOf(newestByKey, 2 * number + 1);
+        }
+        return number;
+    }
+
+    private void begin(int number, Version version, long timeNanos) {
+        Key key = keys.get(number);
         boolean isMeasured =
                 window.test(timeNanos) && version.compareTo(key.untracked) > 0 && !key.pending.containsKey(version);
         writesSinceSample += isMeasured ? 1 : 0;
@@ -81,31 +121,55 @@ final class WriteSpreadMeasure implements SpreadMeasure {
         }
         Map.Entry<Version, Write> newer = key.pending.higherEntry(version);
         BitSet missing = newer == null ? up : newer.getValue().missing;
-        key.pending.put(version, new Write(timeNanos, writesSinceSample, (BitSet) missing.clone()));
+        Write write = new Write(version, timeNanos, writesSinceSample, (BitSet) missing.clone());
+        write.older = newestUpTo(number, version);
+        key.pending.put(version, write);
+        linkSuccessor(number, version, write);
         writesSinceSample = 0;
         unfinished++;
     }
 
     /** Stops waiting for a replica to store a write and the older ones of its key. */
-    private void release(Key key, Map.@Nullable Entry<Version, Write> newest, int node, long timeNanos) {
-        for (Map.Entry<Version, Write> entry = newest;
-                entry != null && entry.getValue().missing.get(node);
-                entry = key.pending.lowerEntry(entry.getKey())) {
-            Write write = entry.getValue();
+    private void release(int key, @Nullable Write newest, int node, long timeNanos) {
+        for (Write write = newest; write != null && write.missing.get(node); write = write.older) {
             write.missing.clear(node);
             if (write.missing.isEmpty()) {
                 times.add(SpreadTimes.rounded(timeNanos - write.startNanos), up.get(node), write.weight);
-                key.pending.remove(entry.getKey());
-                key.untrack(entry.getKey());
+                keys.get(key).pending.remove(write.version);
+                keys.get(key).untrack(write.version);
+                linkSuccessor(key, write.version, write.older);
                 unfinished--;
                 lastFinishNanos = timeNanos;
             }
         }
     }
 
+    /** Returns the newest pending write that is not newer than a version. */
+    private @Nullable Write newestUpTo(int key, Version version) {
+        Write write = newestByKey[key];
+        for (int step = 0; step < MAX_LINEAR_STEPS; step++) {
+            if (write == null || write.version.compareTo(version) <= 0) {
+                return write;
+            }
+            write = write.older;
+        }
+        Map.Entry<Version, Write> floor = keys.get(key).pending.floorEntry(version);
+        return floor == null ? null : floor.getValue();
+    }
+
+    /** Sets the link that leads from the newer pending writes to those up to a version. */
+    private void linkSuccessor(int key, Version version, @Nullable Write target) {
+        Map.Entry<Version, Write> successor = keys.get(key).pending.higherEntry(version);
+        if (successor == null) {
+            newestByKey[key] = target;
+        } else {
+            successor.getValue().older = target;
+        }
+    }
+
     private SpreadTimes timesAt(long endNanos) {
         SpreadTimes all = times.copy();
-        for (Key key : keys.values()) {
+        for (Key key : keys) {
             key.pending
                     .values()
                     .forEach(write -> all.add(SpreadTimes.rounded(endNanos - write.startNanos), false, write.weight));

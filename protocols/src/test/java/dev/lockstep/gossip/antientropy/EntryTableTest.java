@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EntryTableTest {
 
     @ParameterizedTest
-    @CsvSource({"1, 5", "1, 2000", "2, 40", "3, 700"})
+    @CsvSource({"1, 5", "1, 2000", "2, 40", "3, 700", "3, 4000"})
     void theTableAndTheTreeAgreeWithASortedMapAfterPutsAndRemovals(int depth, int keys) {
         Random random = new Random(keys);
-        EntryTable table = new EntryTable();
         HashTree tree = new HashTree(depth);
+        EntryTable table = new EntryTable(tree.leafBits());
         SortedMap<String, Entry> expected = new TreeMap<>();
         for (int step = 0; step < 10 * keys; step++) {
             String key = "k" + random.nextInt(keys);
@@ -42,7 +42,7 @@ class EntryTableTest {
                 .collect(Collectors.groupingBy(entry -> tree.leafOf(Entry.keyHash(entry.key()))));
         for (int leaf = 0; leaf < 1 << tree.leafBits(); leaf++) {
             List<Entry> found = new ArrayList<>();
-            table.collect(leaf, tree.leafBits(), found);
+            table.collect(leaf, found);
             assertThat(found).isEqualTo(byLeaf.getOrDefault(leaf, List.of()));
             assertThat(tree.hash(depth, leaf))
                     .isEqualTo(found.stream().mapToLong(Entry::contentHash).reduce(0, (a, b) -> a ^ b));
