@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.growth.Condition;
 import dev.lockstep.growth.GrowthRow;
 import dev.lockstep.growth.GrowthRow.Aspect;
 import dev.lockstep.growth.GrowthRow.Comparison;
@@ -22,6 +23,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 
 /** The result of the growth benchmark. */
 @Internal
@@ -76,6 +79,8 @@ public final class GrowthReport {
         json.put("nodes", row.nodes());
         json.put("duration", row.duration());
         json.put("grade", row.grade());
+        json.put("varied", row.varied());
+        json.put("notApplicable", row.notApplicable());
         json.put("runs", row.runs());
         json.put("comparisons", row.comparisons());
         json.put("problems", row.problems());
@@ -83,33 +88,47 @@ public final class GrowthReport {
     }
 
     private Report content() {
-        return new Report(Report.RESULT)
-                .table(table())
-                .gap()
-                .prose(
-                        "ns/unit: CPU time per unit of work (an event, or 64 bytes sent) with 10n nodes for 10t.",
-                        "vs. n, vs. t, vs. calm: its ratio to the run with n nodes, of duration t, and without faults.",
-                        "MiB: live heap with 10n nodes for 10t; at n, at t: in the two smaller runs.")
-                .gap()
-                .findings(rows.stream().flatMap(row -> findings(row).stream()).toList())
+        List<GrowthRow> pairs =
+                rows.stream().filter(row -> row.condition().isPair()).toList();
+        List<GrowthRow> others =
+                rows.stream().filter(row -> !row.condition().isPair()).toList();
+        Report report = new Report(Report.RESULT);
+        if (!others.isEmpty()) {
+            report.table(table(others))
+                    .gap()
+                    .prose(
+                            "ns/unit: CPU time per unit of work (an event, or 64 bytes sent) with 10n nodes for 10t.",
+                            "vs. n, vs. t, vs. calm: its ratio to the run with n nodes, of duration t, and without faults.",
+                            "MiB: live heap with 10n nodes for 10t; at n, at t: in the two smaller runs.")
+                    .gap();
+        }
+        if (!pairs.isEmpty()) {
+            report.table(pairTable(pairs))
+                    .gap()
+                    .prose(
+                            "ns/unit: CPU time per unit of work at 10 times the base rate, or with 10 times the faulty and total nodes.",
+                            "work, CPU, CPU/unit: the ratios of that run to the base run.")
+                    .gap();
+        }
+        return report.findings(
+                        rows.stream().flatMap(row -> findings(row).stream()).toList())
                 .verdict(verdict())
                 .cost(Facts.of(new Fact("wall time", NumberFormats.fixed(wallSeconds, 1) + " s")));
     }
 
-    private TextTable table() {
+    private static TextTable table(List<GrowthRow> rows) {
         TextTable table = new TextTable()
                 .text("protocol", "condition", "links")
                 .figures("n", "t", "ns/unit", "vs. n", "vs. t", "vs. calm", "MiB", "at n", "at t")
                 .text("grade");
         for (GrowthRow row : rows) {
-            Usage full = row.runs().get(Size.FULL);
             table.row(
                     Cell.of(row.protocol()),
                     Cell.of(row.condition().label()),
                     Cell.of(label(row.links())),
                     Cell.of(ReportNumbers.integer(row.nodes())),
                     Cell.of(DurationText.format(row.duration())),
-                    Cell.of(full == null ? ReportNumbers.NONE : ReportNumbers.integer(Math.round(full.nanosPerUnit()))),
+                    unitCost(row),
                     ratio(row, Aspect.CPU_BY_NODES),
                     ratio(row, Aspect.CPU_BY_TIME),
                     ratio(row, Aspect.CPU_BY_FAULT),
@@ -119,6 +138,46 @@ public final class GrowthReport {
                     grade(row.grade()));
         }
         return table;
+    }
+
+    private static TextTable pairTable(List<GrowthRow> rows) {
+        TextTable table = new TextTable()
+                .text("protocol", "condition", "links")
+                .figures("n", "t", "base", "ns/unit", "work", "CPU", "CPU/unit")
+                .text("grade");
+        for (GrowthRow row : rows) {
+            table.row(
+                    Cell.of(row.protocol()),
+                    Cell.of(row.condition().label()),
+                    Cell.of(label(row.links())),
+                    Cell.of(ReportNumbers.integer(row.nodes())),
+                    Cell.of(DurationText.format(row.duration())),
+                    Cell.of(Objects.requireNonNullElse(row.varied(), ReportNumbers.NONE)),
+                    unitCost(row),
+                    growth(row, Usage::work),
+                    growth(row, Usage::cpuSeconds),
+                    ratio(row, row.condition() == Condition.LOADED ? Aspect.CPU_BY_RATE : Aspect.CPU_BY_FAULT_SIZE),
+                    grade(row.grade()));
+        }
+        return table;
+    }
+
+    private static Cell unitCost(GrowthRow row) {
+        Usage run = row.runs().get(row.condition().largest());
+        return Cell.of(run == null ? ReportNumbers.NONE : ReportNumbers.integer(Math.round(run.nanosPerUnit())));
+    }
+
+    /** Returns the ratio of a total in the two runs of a pair, if both are complete. */
+    private static Cell growth(GrowthRow row, ToDoubleFunction<Usage> total) {
+        Usage large = row.runs().get(row.condition().largest());
+        Usage base = row.runs().get(Size.BASE);
+        return Cell.of(
+                large == null
+                                || base == null
+                                || !large.isComplete()
+                                || row.comparisons().isEmpty()
+                        ? ReportNumbers.NONE
+                        : NumberFormats.fixed(total.applyAsDouble(large) / total.applyAsDouble(base), 1));
     }
 
     private static Cell ratio(GrowthRow row, Aspect aspect) {
@@ -138,6 +197,7 @@ public final class GrowthReport {
     private static Cell grade(Grade grade) {
         return switch (grade) {
             case OK -> new Cell("ok", Tone.GOOD);
+            case NOT_APPLICABLE -> Cell.of("n/a");
             case UNDECIDED -> new Cell(grade.name(), Tone.WARNING);
             case FLAGGED, FAILED -> new Cell(grade.name(), Tone.BAD);
         };
@@ -148,6 +208,9 @@ public final class GrowthReport {
         List<String> lines = new ArrayList<>();
         row.flags().forEach(flag -> lines.add(name + text(flag)));
         row.problems().forEach(problem -> lines.add(name + problem));
+        if (row.notApplicable() != null) {
+            lines.add(name + "not applicable: " + row.notApplicable());
+        }
         return lines;
     }
 
@@ -160,16 +223,20 @@ public final class GrowthReport {
             case CPU_BY_NODES -> cpu + "with 10n nodes (limit " + limit + ")";
             case CPU_BY_TIME -> cpu + "in a run of 10t (limit " + limit + ")";
             case CPU_BY_FAULT -> cpu + "as when calm (limit " + limit + ")";
+            case CPU_BY_RATE -> cpu + "at 10 times the rate (limit " + limit + ")";
+            case CPU_BY_FAULT_SIZE -> cpu + "with 10 times the faulty and total nodes (limit " + limit + ")";
             case HEAP_BY_NODES -> heap + "with 10n nodes (limit " + limit + " MiB)";
             case HEAP_BY_TIME -> heap + "in a run of 10t (limit " + limit + " MiB)";
         };
     }
 
     private Verdict verdict() {
+        long skipped = count(Grade.NOT_APPLICABLE);
         String text = count(Grade.OK) + " ok, " + count(Grade.FLAGGED) + " flagged, " + count(Grade.FAILED)
                 + " failed, " + count(Grade.UNDECIDED) + " undecided"
+                + (skipped > 0 ? ", " + skipped + " not applicable" : "")
                 + (rows.size() < planned ? "; interrupted, " + (planned - rows.size()) + " not run" : "");
-        Tone passed = count(Grade.OK) == planned ? Tone.GOOD : Tone.WARNING;
+        Tone passed = skipped < planned && count(Grade.OK) + skipped == planned ? Tone.GOOD : Tone.WARNING;
         return new Verdict(hasFailed() ? Tone.BAD : passed, text);
     }
 

@@ -35,6 +35,8 @@ import picocli.CommandLine.Option;
             "sequentially: about half an hour of CPU time, mostly for those that simulate a day. For the",
             "format of a custom suite, see dev/lockstep/bench/standard-suite.yaml.",
             "",
+            "--growth --quick runs only calm, loaded, mass-partition and mass-crash, on in-order links.",
+            "",
             "The exit code is 1 if a case misses its critical threshold, a check fails, or --growth flags a row."
         })
 public final class BenchCommand extends Subcommand {
@@ -65,7 +67,7 @@ public final class BenchCommand extends Subcommand {
     protected int execute() {
         growth.validate(session);
         if (growth.isEnabled()) {
-            return growth.run(session, selection.protocols(), changes.assignments());
+            return growth.run(session, selection.protocols(), changes.assignments(), selection.isQuick());
         }
         if (csv != null) {
             OptionValues.requireWritable(csv);

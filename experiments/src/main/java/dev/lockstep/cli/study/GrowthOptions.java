@@ -28,18 +28,25 @@ import picocli.CommandLine.Option;
 final class GrowthOptions {
 
     private static final List<String> OWN = List.of("--growth", "--condition", "--links", "--budget");
-    private static final List<String> SHARED = List.of("--protocol", "--set", "--json", "--report", "--summary");
+    private static final List<String> SHARED =
+            List.of("--protocol", "--quick", "--set", "--json", "--report", "--summary");
+
+    /** The conditions of {@code --quick}, which together vary every dimension. */
+    private static final List<Condition> QUICK =
+            List.of(Condition.CALM, Condition.LOADED, Condition.MASS_PARTITION, Condition.MASS_CRASH);
 
     @Option(
             names = "--growth",
-            description = "Instead of a suite, run each protocol with 10 times the nodes and 10 times the duration,"
-                    + " and flag CPU time or heap that grows faster than the work.")
+            description =
+                    "Instead of a suite, run each protocol with 10 times the nodes, duration, rate and fault size,"
+                            + " and flag CPU time or heap that grows faster than the work.")
     private boolean isEnabled;
 
     @Option(
             names = "--condition",
             paramLabel = "NAME",
-            description = "With --growth, only calm, partitioned, churn or overloaded. Repeatable.")
+            description = "With --growth, only calm, partitioned, churn, overloaded, loaded, mass-partition"
+                    + " or mass-crash. Repeatable.")
     private List<String> conditions = new ArrayList<>();
 
     @Option(names = "--links", paramLabel = "TYPE", description = "With --growth, only in-order or datagram links.")
@@ -79,10 +86,10 @@ final class GrowthOptions {
         return time;
     }
 
-    int run(CommandSession session, List<String> protocols, List<String> assignments) {
+    int run(CommandSession session, List<String> protocols, List<String> assignments, boolean isQuick) {
         StopWatch watch = StopWatch.start();
-        List<Supplier<GrowthRow>> planned = plan(protocols, assignments);
-        session.status("growth   " + planned.size() + (planned.size() == 1 ? " row" : " rows") + " x 3 runs");
+        List<Supplier<GrowthRow>> planned = plan(protocols, assignments, isQuick);
+        session.status("growth   " + planned.size() + (planned.size() == 1 ? " row" : " rows"));
         List<GrowthRow> rows = measure(session, planned);
         GrowthReport report = new GrowthReport(rows, planned.size(), watch.wallSeconds());
         if (session.isJson()) {
@@ -102,15 +109,19 @@ final class GrowthOptions {
         return rows.size() < planned.size() ? ExitCode.INTERRUPTED : ExitCode.HELD;
     }
 
-    private List<Supplier<GrowthRow>> plan(List<String> protocols, List<String> assignments) {
-        List<Condition> chosen = select("--condition", conditions, List.of(Condition.values()), Condition::label);
-        List<LinkOrdering> orderings = select("--links", links, List.of(LinkOrdering.values()), GrowthReport::label);
+    private List<Supplier<GrowthRow>> plan(List<String> protocols, List<String> assignments, boolean isQuick) {
+        List<Condition> chosen = isQuick && conditions.isEmpty()
+                ? QUICK
+                : select("--condition", conditions, List.of(Condition.values()), Condition::label);
+        List<LinkOrdering> orderings = isQuick && links.isEmpty()
+                ? List.of(LinkOrdering.IN_ORDER)
+                : select("--links", links, List.of(LinkOrdering.values()), GrowthReport::label);
         List<Supplier<GrowthRow>> planned = new ArrayList<>();
         for (Protocol<?> protocol : select("--protocol", protocols, Protocols.all(), Protocol::name)) {
             if (protocols.isEmpty() && Capabilities.of(protocol).isDefinedByOptions()) {
                 continue; // it cannot run with its default options
             }
-            GrowthBenchmark benchmark = GrowthBenchmark.of(protocol, assignments, budget());
+            GrowthBenchmark benchmark = GrowthBenchmark.of(protocol, chosen, assignments, budget());
             for (Condition condition : chosen) {
                 orderings.forEach(ordering -> planned.add(() -> benchmark.row(condition, ordering)));
             }

@@ -63,6 +63,10 @@ final class SuiteSelection {
         return file == null ? "standard suite" : file;
     }
 
+    boolean isQuick() {
+        return quick;
+    }
+
     List<String> protocols() {
         return List.copyOf(protocols);
     }

@@ -55,10 +55,36 @@ class GrowthCommandTest {
         assertThat(execute(ONE_ROW + "echo --budget 1ns").out).contains("exceeded its CPU budget", "1 undecided");
     }
 
+    @Tag("ci")
+    @Test
+    void theQuickFormVariesEveryDimensionOfAPlugIn() {
+        JsonNode rows = LockstepMapper.json()
+                .readTree(execute("bench --growth --quick --protocol echo --json --set nodes=4 --set duration=3s"
+                                + " --set workload.openLoop.rate=20")
+                        .out)
+                .path("rows");
+
+        assertThat(rows)
+                .extracting(row -> row.path("condition").asText())
+                .containsExactly("calm", "loaded", "mass-partition", "mass-crash");
+        assertThat(rows.at("/1/runs/BUSY/operations").asInt())
+                .isGreaterThan(5 * rows.at("/1/runs/BASE/operations").asInt());
+        assertThat(rows.at("/2/runs/SHORT/nodes").asInt()).isEqualTo(40);
+        assertThat(rows.at("/2/varied").asText()).isEqualTo("1 of 4 nodes");
+    }
+
+    @Test
+    void aProtocolWithoutOperationsHasNoRateToVary() {
+        Output output = execute("bench --growth --quick --protocol swim --condition loaded");
+
+        assertThat(output.exitCode).isZero();
+        assertThat(output.out).contains("n/a", "no client operations", "0 ok", "1 not applicable");
+    }
+
     @Test
     void optionsThatWouldHaveNoEffectAreRejected() {
         assertRejected("bench --condition calm", "--condition requires --growth");
-        assertRejected("bench --growth --quick", "--quick cannot be combined with --growth");
+        assertRejected("bench --growth --list", "--list cannot be combined with --growth");
         assertRejected("bench --growth --condition chrun", "did you mean churn?");
         assertRejected("bench --growth --budget 0s", "--budget 0s must be positive");
         assertRejected("bench --growth --set network.ordering=DATAGRAM", "--growth varies them");

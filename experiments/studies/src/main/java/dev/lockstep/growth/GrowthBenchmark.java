@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the rows of one protocol, one run at a time on the calling thread. */
 public final class GrowthBenchmark {
@@ -20,13 +22,14 @@ public final class GrowthBenchmark {
     /** A row is flagged only if it exceeds a limit in this many measurements. */
     private static final int ATTEMPTS = 3;
 
-    private final GrowthPlan plan;
+    private final Function<Condition, GrowthPlan> plans;
     private final Duration budget;
     private final BiFunction<Scenario, Duration, Usage> meter;
     private final Map<LinkOrdering, GrowthRow> calmRows = new EnumMap<>(LinkOrdering.class);
 
-    GrowthBenchmark(GrowthPlan plan, Duration budget, BiFunction<Scenario, Duration, Usage> meter) {
-        this.plan = plan;
+    GrowthBenchmark(
+            Function<Condition, GrowthPlan> plans, Duration budget, BiFunction<Scenario, Duration, Usage> meter) {
+        this.plans = plans;
         this.budget = budget;
         this.meter = meter;
     }
@@ -34,37 +37,58 @@ public final class GrowthBenchmark {
     /**
      * Creates the benchmark of a protocol, at a size that suits the protocol.
      *
+     * @param conditions those to size now, so that invalid input is rejected before any row is measured
      * @param assignments changes to the scenario, in which {@code nodes} is n and {@code duration} is t
      * @param budget the CPU time after which a run is stopped
      * @throws IllegalArgumentException if the assignments are invalid at every size
      */
-    public static GrowthBenchmark of(Protocol<?> protocol, List<String> assignments, Duration budget) {
-        return new GrowthBenchmark(new PlanSizing(protocol, assignments, budget).plan(), budget, UsageMeter::measure);
+    public static GrowthBenchmark of(
+            Protocol<?> protocol, List<Condition> conditions, List<String> assignments, Duration budget) {
+        PlanSizing sizing = new PlanSizing(protocol, assignments, budget);
+        conditions.forEach(sizing::plan);
+        return new GrowthBenchmark(sizing::plan, budget, UsageMeter::measure);
     }
 
     /**
-     * Measures a row, after the calm row that it is compared with.
+     * Measures a row, after the calm runs that it relies on.
      *
      * @throws CancellationException if the thread is interrupted
      */
     public GrowthRow row(Condition condition, LinkOrdering links) {
+        if (condition.isPair()) {
+            return pair(condition, links);
+        }
         GrowthRow calm = calmRows.computeIfAbsent(links, unseen -> confirmed(Condition.CALM, links, Map.of()));
         return condition == Condition.CALM ? calm : confirmed(condition, links, calm.runs());
     }
 
     private GrowthRow confirmed(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
         Measurement measurement = new Measurement(condition, links, calm);
-        // The full run goes first, because it warms up the JIT compiler for the others.
-        List.of(Size.FULL, Size.SHORT, Size.SMALL).forEach(measurement::run);
-        // noise in the other runs can only hide a flag, so only the full run is repeated
-        for (int attempt = 1; attempt < ATTEMPTS && measurement.needsConfirmation(); attempt++) {
-            measurement.run(Size.FULL);
+        // The largest run goes first, because it warms up the JIT compiler for the others.
+        condition.sizes().forEach(measurement::run);
+        return measurement.confirmedRow();
+    }
+
+    private GrowthRow pair(Condition condition, LinkOrdering links) {
+        Measurement measurement = new Measurement(condition, links, new EnumMap<>(Size.class));
+        if (measurement.obstacle != null) {
+            return measurement.row();
         }
-        return measurement.row();
+        if (condition.hasFaults()) {
+            measurement.run(Condition.CALM, Size.BASE, measurement.calm);
+        }
+        condition.sizes().forEach(measurement::run);
+        if (measurement.isComplete(Size.BASE)) {
+            // The base run takes milliseconds, so one disturbance in it could hide a cliff.
+            measurement.run(Size.BASE);
+        }
+        return measurement.confirmedRow();
     }
 
     /** The runs of one row so far. */
     private final class Measurement {
+        private final GrowthPlan plan;
+        private final @Nullable String obstacle;
         private final Condition condition;
         private final LinkOrdering links;
         private final Map<Size, Usage> calm;
@@ -74,39 +98,55 @@ public final class GrowthBenchmark {
         private int errorsOfChecks;
 
         Measurement(Condition condition, LinkOrdering links, Map<Size, Usage> calm) {
+            this.plan = plans.apply(condition);
+            this.obstacle = plan.obstacle(condition).orElse(null);
             this.condition = condition;
             this.links = links;
             this.calm = calm;
         }
 
         void run(Size size) {
+            run(condition, size, runs);
+        }
+
+        void run(Condition under, Size size, Map<Size, Usage> results) {
+            String name = size.label() + (under == condition ? "" : " without faults");
             Usage reference = calm.get(size);
             try {
-                Scenario scenario =
-                        plan.scenario(condition, links, size, reference == null ? 0 : reference.utilization());
-                runs.merge(size, meter.apply(scenario, budget), Usage::best);
+                Scenario scenario = plan.scenario(under, links, size, reference == null ? 0 : reference.utilization());
+                results.merge(size, meter.apply(scenario, budget), Usage::best);
             } catch (CheckFailedException e) {
                 failures++;
                 errorsOfChecks += e.isErrorOfCheck ? 1 : 0;
-                problems.add(size.label() + " failed a check: " + e.getMessage());
+                problems.add(name + " failed a check: " + e.getMessage());
             } catch (RunFailedException e) {
                 // A run wraps exceptions from its listener.
                 throw e.getCause() instanceof CancellationException stopped ? stopped : e;
             } catch (IllegalArgumentException e) {
-                problems.add(size.label() + " cannot run: " + e.getMessage());
+                problems.add(name + " cannot run: " + e.getMessage());
             } catch (OutOfMemoryError e) {
                 failures++;
-                problems.add(size.label() + " ran out of heap");
+                problems.add(name + " ran out of heap");
             }
         }
 
         /**
-         * Returns whether a flagged row should be measured again. A run that used its whole budget is long enough for
-         * noise to average out.
+         * Returns the row, after repeating its largest run while it is flagged. Noise in the other runs cannot cause
+         * a flag, and a run that used its whole budget is long enough for noise to average out.
          */
-        boolean needsConfirmation() {
-            Usage full = runs.get(Size.FULL);
-            return full != null && full.isComplete() && row().grade() == GrowthRow.Grade.FLAGGED;
+        GrowthRow confirmedRow() {
+            Size largest = condition.largest();
+            for (int attempt = 1;
+                    attempt < ATTEMPTS && isComplete(largest) && row().grade() == GrowthRow.Grade.FLAGGED;
+                    attempt++) {
+                run(largest);
+            }
+            return row();
+        }
+
+        boolean isComplete(Size size) {
+            Usage usage = runs.get(size);
+            return usage != null && usage.isComplete();
         }
 
         /**
@@ -115,7 +155,7 @@ public final class GrowthBenchmark {
          */
         private List<String> undecidedChecks() {
             List<String> open = new ArrayList<>();
-            (condition == Condition.CALM ? runs : calm).forEach((size, usage) -> {
+            (condition.hasFaults() ? calm : runs).forEach((size, usage) -> {
                 if (usage.isComplete() && !usage.undecided().isEmpty()) {
                     Undecided first = usage.undecided().get(0);
                     open.add(size.label() + " without faults: " + first.check() + " is " + first.text());
@@ -134,8 +174,8 @@ public final class GrowthBenchmark {
                 }
             });
             all.addAll(undecidedChecks());
-            Usage calmFull = calm.get(Size.FULL);
-            if (condition != Condition.CALM && (calmFull == null || !calmFull.isComparable())) {
+            Usage reference = calm.get(condition.isPair() ? Size.BASE : Size.FULL);
+            if (obstacle == null && condition.hasFaults() && (reference == null || !reference.isComparable())) {
                 all.add("there is no complete calm run to compare with");
             }
             Scenario base = plan.base();
@@ -145,8 +185,10 @@ public final class GrowthBenchmark {
                     links,
                     base.nodes(),
                     base.duration(),
+                    condition.isPair() && obstacle == null ? plan.varied(condition) : null,
+                    obstacle,
                     runs,
-                    calmFull,
+                    calm.get(Size.FULL),
                     all,
                     failures,
                     errorsOfChecks);

@@ -1,6 +1,7 @@
 package dev.lockstep.growth;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.Faults;
@@ -18,6 +19,7 @@ import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -30,14 +32,21 @@ record GrowthPlan(Scenario base) {
     /** Faults last until this fraction of a run, when their backlog is largest. */
     static final double FAULT_END = 0.7;
 
+    static final Duration DURATION = Duration.ofSeconds(20);
+
     private static final double FAULT_START = 0.2;
-    private static final Duration DURATION = Duration.ofSeconds(20);
     private static final Duration DOWNTIME = Duration.ofSeconds(5);
     private static final int CLIENTS = 4;
     /** Small enough that the short run writes most keys. */
     private static final int KEYS = 16;
     /** The offered load multiplied by n. An operation may reach every replica, so larger clusters get a lower rate. */
     private static final double REPLICA_OPERATIONS_PER_SECOND = 40;
+
+    /** A mass fault recurs, so that the cost of its start and end outweighs that of the calm periods. */
+    private static final int MASS_FAULTS = 4;
+
+    private static final double MASS_FAULT_PERIOD = 0.2;
+    private static final double MASS_FAULT_LENGTH = 0.15;
 
     private static final double OVERLOAD_UTILIZATION = 2;
     private static final double OVERLOAD_RATE_FACTOR = 5;
@@ -47,14 +56,19 @@ record GrowthPlan(Scenario base) {
      * them.
      */
     static GrowthPlan of(Protocol<?> protocol, int nodes, double loadFactor, List<String> assignments) {
+        OpenLoop load = Workloads.openLoop(loadFactor * REPLICA_OPERATIONS_PER_SECOND / nodes)
+                .withOperations(Workloads.uniformKeys(KEYS));
+        return of(protocol, nodes, load, DURATION, assignments);
+    }
+
+    /** Creates a plan with the given node count, load and duration, unless the assignments override them. */
+    static GrowthPlan of(Protocol<?> protocol, int nodes, OpenLoop load, Duration duration, List<String> assignments) {
         for (String assignment : assignments) {
             if (assignment.matches("(protocol|faults|randomFaults|network\\.ordering)\\b.*")) {
                 throw new InvalidInputException("--set " + assignment
                         + " must not change the protocol, faults or link type: --growth varies them");
             }
         }
-        OpenLoop load = Workloads.openLoop(loadFactor * REPLICA_OPERATIONS_PER_SECOND / nodes)
-                .withOperations(Workloads.uniformKeys(KEYS));
         Record options = ScenarioTree.options(
                 protocol.defaultOptions(),
                 assignments.stream()
@@ -65,7 +79,7 @@ record GrowthPlan(Scenario base) {
                 .nodes(nodes)
                 .clients(CLIENTS)
                 .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load)))
-                .duration(DURATION)
+                .duration(duration)
                 .unvalidated();
         return new GrowthPlan(ScenarioTree.of(defaults)
                 .with(MeasurementWindow.omittedFrom(assignments))
@@ -90,18 +104,80 @@ record GrowthPlan(Scenario base) {
                 .network(base.network().withOrdering(links));
         ScenarioBuilder scenario = switch (condition) {
             case CALM -> calm;
-            case PARTITIONED -> calm.fault(halves(nodes, start, lasts));
+            case PARTITIONED -> calm.fault(split(nodes / 2, nodes, start, lasts));
             case CHURN -> calm.faults(churn(nodes, duration));
             case OVERLOADED ->
                 calm.fault(overload(nodes, start, lasts, calmUtilization)).workload(spike(start, lasts));
+            case LOADED -> size == Size.BUSY ? calm.workload(tenfoldLoad()) : calm;
+            case MASS_PARTITION, MASS_CRASH -> calm.faults(massFaults(condition, size));
         };
         return scenario.build();
     }
 
-    private static Fault halves(int nodes, Duration start, Duration lasts) {
+    /** Returns why a condition does not apply to this plan, or empty if it does. */
+    Optional<String> obstacle(Condition condition) {
+        if (condition == Condition.LOADED) {
+            if (base.clients() == 0 || OperationKinds.usedBy(base.workload()).isEmpty()) {
+                return Optional.of("there are no client operations with these settings");
+            } else if (steadyRate() == 0) {
+                return Optional.of("the workload is not an open loop with a constant rate");
+            }
+        } else if (condition.isPair() && minority() == 0) {
+            return Optional.of("a fault of less than a third of the replicas needs at least 4 nodes");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the quantity that a {@linkplain Condition#isPair pair} multiplies by ten, with its unit. */
+    String varied(Condition condition) {
+        return condition == Condition.LOADED
+                ? NumberFormats.fixed(steadyRate(), 1) + " op/s"
+                : minority() + " of " + base.nodes() + " nodes";
+    }
+
+    /** Returns the operations per second of a constant open loop, or 0 for any other workload. */
+    private double steadyRate() {
+        return base.workload() instanceof OpenLoop load && load.rate() instanceof Rate.Steady steady
+                ? steady.perSecond()
+                : 0;
+    }
+
+    private Workload tenfoldLoad() {
+        OpenLoop load = (OpenLoop) base.workload();
+        return new OpenLoop(load.arrivals(), Size.FACTOR * steadyRate(), load.start(), load.stop(), load.operations());
+    }
+
+    /** Returns the most replicas of the base run that can fail while a Byzantine quorum remains. */
+    private int minority() {
+        return (base.nodes() - 1) / 3;
+    }
+
+    /**
+     * Returns faults that affect the same fraction of the replicas at each size. In a cluster of fixed size, a scan of all
+     * links for each faulty replica would appear linear.
+     */
+    private FaultPlan massFaults(Condition condition, Size size) {
+        int nodes = base.nodes() * size.nodeFactor;
+        int healthy = nodes - minority() * size.nodeFactor;
+        Duration lasts = fraction(base.duration(), MASS_FAULT_LENGTH);
+        List<Fault> faults = new ArrayList<>();
+        for (int round = 1; round <= MASS_FAULTS; round++) {
+            Duration start = fraction(base.duration(), round * MASS_FAULT_PERIOD);
+            if (condition == Condition.MASS_PARTITION) {
+                faults.add(split(healthy, nodes, start, lasts));
+            } else {
+                IntStream.range(healthy, nodes)
+                        .forEach(node ->
+                                faults.add(Faults.at(start).node(node).crash().lasting(lasts)));
+            }
+        }
+        return new FaultPlan(faults);
+    }
+
+    private static Fault split(int boundary, int nodes, Duration start, Duration lasts) {
         return Faults.at(start)
-                .nodes(IntStream.range(0, nodes / 2).toArray())
-                .partitionFrom(IntStream.range(nodes / 2, nodes).toArray())
+                .nodes(IntStream.range(0, boundary).toArray())
+                .partitionFrom(IntStream.range(boundary, nodes).toArray())
                 .lasting(lasts);
     }
 

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes the base cluster size, n
  * @param duration the base duration, t
+ * @param varied the rate or fault size of the base run, or null unless the row is a pair that applies
+ * @param notApplicable why the row has no runs, or null if it applies
  * @param runs the runs that could be measured
- * @param calm the full run without faults, or null if this row is calm or that run could not be measured
+ * @param calm the full run without faults, or null if this row is calm or a pair, or that run could not be measured
  * @param problems the reasons why runs are missing, incomplete or undecided
  * @param failures the number of runs that failed a check or ran out of heap
  * @param errorsOfChecks how many of these ended because a check threw an exception
@@ -28,6 +30,8 @@ public record GrowthRow(
         LinkOrdering links,
         int nodes,
         Duration duration,
+        @Nullable String varied,
+        @Nullable String notApplicable,
         Map<Size, Usage> runs,
         @Nullable Usage calm,
         List<String> problems,
@@ -41,6 +45,8 @@ public record GrowthRow(
     public static final double CPU_GROWTH_LIMIT = 6;
     /** The limit relative to the calm run. It is wider because faults exercise different code. */
     public static final double CPU_FAULT_LIMIT = 10;
+    /** The limit at ten times the rate. It is narrower because the same small cluster causes few more cache misses. */
+    public static final double CPU_RATE_LIMIT = 3;
 
     /** Below this CPU time, clock resolution and JIT compilation dominate a ratio. */
     private static final double CPU_FLOOR_SECONDS = 0.1;
@@ -59,16 +65,19 @@ public record GrowthRow(
         UNDECIDED,
         FLAGGED,
         /** A check failed. */
-        FAILED
+        FAILED,
+        NOT_APPLICABLE
     }
 
-    /** The resource in which the full run is compared, and the dimension in which the reference run differs. */
+    /** The resource in which the largest run is compared, and the dimension in which the reference run differs. */
     public enum Aspect {
         CPU_BY_NODES,
         CPU_BY_TIME,
         CPU_BY_FAULT,
         HEAP_BY_NODES,
-        HEAP_BY_TIME
+        HEAP_BY_TIME,
+        CPU_BY_RATE,
+        CPU_BY_FAULT_SIZE
     }
 
     /** A ratio of CPU time per unit of work, or the live heap in mebibytes, with its limit. */
@@ -77,8 +86,14 @@ public record GrowthRow(
     /** Returns the comparisons for which both runs were measured. */
     public List<Comparison> comparisons() {
         List<Comparison> all = new ArrayList<>();
-        Usage full = runs.get(Size.FULL);
-        if (full != null) {
+        Usage full = runs.get(condition.largest());
+        if (full != null && condition.isPair()) {
+            complete(runs.get(Size.BASE))
+                    .ifPresent(base -> all.add(
+                            condition == Condition.LOADED
+                                    ? cpu(Aspect.CPU_BY_RATE, full, base, CPU_RATE_LIMIT)
+                                    : cpu(Aspect.CPU_BY_FAULT_SIZE, full, base, CPU_GROWTH_LIMIT)));
+        } else if (full != null) {
             Optional<Usage> small = complete(runs.get(Size.SMALL));
             Optional<Usage> brief = complete(runs.get(Size.SHORT));
             small.ifPresent(base -> all.add(cpu(Aspect.CPU_BY_NODES, full, base, CPU_GROWTH_LIMIT)));
@@ -95,7 +110,9 @@ public record GrowthRow(
     }
 
     public Grade grade() {
-        if (failures > 0) {
+        if (notApplicable != null) {
+            return Grade.NOT_APPLICABLE;
+        } else if (failures > 0) {
             return Grade.FAILED;
         } else if (!flags().isEmpty()) {
             return Grade.FLAGGED;

@@ -9,6 +9,7 @@ import dev.lockstep.growth.GrowthRow.Grade;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.OpenLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +25,14 @@ class GrowthBenchmarkTest {
     void costInProportionToTheWorkPasses() {
         GrowthRow row = row(Condition.CHURN, run -> run);
         assertThat(row.grade()).isEqualTo(Grade.OK);
-        assertThat(row.comparisons()).extracting(Comparison::aspect).containsExactly(Aspect.values());
+        assertThat(row.comparisons())
+                .extracting(Comparison::aspect)
+                .containsExactly(
+                        Aspect.CPU_BY_NODES,
+                        Aspect.CPU_BY_TIME,
+                        Aspect.CPU_BY_FAULT,
+                        Aspect.HEAP_BY_NODES,
+                        Aspect.HEAP_BY_TIME);
     }
 
     @Test
@@ -115,10 +123,78 @@ class GrowthBenchmarkTest {
     void aSizeThatTheProtocolRejectsIsUndecided() {
         GrowthPlan plan = GrowthPlan.of(Protocols.named("echo"), 20, 1, List.of("options.throwAfter=1000000"));
         GrowthRow row = new GrowthBenchmark(
-                        plan, Duration.ofSeconds(1), (scenario, budget) -> new Run(scenario).usage())
+                        any -> plan, Duration.ofSeconds(1), (scenario, budget) -> new Run(scenario).usage())
                 .row(Condition.CALM, LinkOrdering.IN_ORDER);
         assertThat(row.grade()).isEqualTo(Grade.UNDECIDED);
         assertThat(row.problems()).first().asString().startsWith("10n nodes for 10t cannot run: options.throwAfter");
+    }
+
+    @Test
+    void aScanOfTheOperationsInFlightIsFlagged() {
+        assertFlags(Condition.LOADED, run -> run.cpuTimes(100 * run.rate), Aspect.CPU_BY_RATE);
+    }
+
+    @Test
+    void batchesThatGrowWithTheRatePass() {
+        assertFlags(Condition.LOADED, run -> run.cpuTimes(100 * run.rate).bytesPerEvent(Math.round(6_400 * run.rate)));
+    }
+
+    @Test
+    void cacheMissesExcuseALargerClusterButNotAHigherRate() {
+        assertFlags(Condition.MASS_CRASH, run -> run.cpuTimes(run.nodes > 100 ? 400 : 100));
+        assertFlags(Condition.LOADED, run -> run.cpuTimes(run.rate > 1 ? 400 : 100), Aspect.CPU_BY_RATE);
+    }
+
+    @Test
+    void aFaultWithCubicCostIsFlagged() {
+        Function<Run, Run> cubic = run -> run.cpuTimes(run.isFaulty ? 1 + 1e-5 * run.nodes * run.nodes : 1);
+
+        assertFlags(Condition.MASS_PARTITION, cubic, Aspect.CPU_BY_FAULT_SIZE);
+        assertFlags(Condition.MASS_CRASH, cubic, Aspect.CPU_BY_FAULT_SIZE);
+    }
+
+    @Test
+    void quadraticWorkPasses() {
+        assertFlags(Condition.MASS_PARTITION, run -> run.cpuTimes(run.nodes).bytesPerEvent(64L * run.nodes));
+    }
+
+    @Test
+    void oneDisturbedRunOfAPairNeitherCausesNorHidesAFlag() {
+        for (int disturbed = 0; disturbed < 3; disturbed++) {
+            AtomicInteger linear = new AtomicInteger(disturbed);
+            AtomicInteger quadratic = new AtomicInteger(disturbed);
+
+            assertFlags(Condition.LOADED, run -> run.cpuTimes(linear.getAndDecrement() == 0 ? 2_000 : 100));
+            assertFlags(
+                    Condition.LOADED,
+                    run -> run.cpuTimes(run.rate * (quadratic.getAndDecrement() == 0 ? 2_000 : 100)),
+                    Aspect.CPU_BY_RATE);
+        }
+    }
+
+    @Test
+    void aPairThatServesNoClientWithoutFaultsIsUndecided() {
+        assertThat(row(Condition.LOADED, Run::unserved).grade()).isEqualTo(Grade.UNDECIDED);
+        assertThat(row(Condition.MASS_CRASH, Run::unserved).grade()).isEqualTo(Grade.UNDECIDED);
+        assertFlags(Condition.MASS_CRASH, run -> run.isFaulty ? run.unserved() : run);
+    }
+
+    @Test
+    void aRowThatDoesNotApplySaysWhy() {
+        assertNotApplicable(Condition.LOADED, "workload={closedLoop: {}}", "not an open loop");
+        assertNotApplicable(Condition.MASS_CRASH, "nodes=3", "at least 4 nodes");
+    }
+
+    private static void assertNotApplicable(Condition condition, String assignment, String reason) {
+        GrowthPlan plan = GrowthPlan.of(Protocols.named("echo"), 4, 1, List.of(assignment));
+        GrowthRow row = new GrowthBenchmark(
+                        any -> plan, Duration.ofSeconds(1), (scenario, budget) -> new Run(scenario).usage())
+                .row(condition, LinkOrdering.IN_ORDER);
+
+        assertThat(row.grade()).isEqualTo(Grade.NOT_APPLICABLE);
+        assertThat(row.notApplicable()).contains(reason);
+        assertThat(row.runs()).isEmpty();
+        assertThat(row.problems()).isEmpty();
     }
 
     private static void assertFlags(Condition condition, Function<Run, Run> system, Aspect... aspects) {
@@ -129,7 +205,7 @@ class GrowthBenchmarkTest {
 
     private static GrowthRow row(Condition condition, Function<Run, Run> system) {
         return new GrowthBenchmark(
-                        PLAN,
+                        any -> PLAN,
                         Duration.ofSeconds(1),
                         (scenario, budget) -> system.apply(new Run(scenario)).usage())
                 .row(condition, LinkOrdering.IN_ORDER);
@@ -139,6 +215,7 @@ class GrowthBenchmarkTest {
     private static final class Run {
         final int nodes;
         final long seconds;
+        final double rate;
         final long events;
         final boolean isFaulty;
         private long bytes;
@@ -153,6 +230,7 @@ class GrowthBenchmarkTest {
         Run(Scenario scenario) {
             nodes = scenario.nodes();
             seconds = scenario.duration().toSeconds();
+            rate = ((OpenLoop) scenario.workload()).rate().pieces().get(0).from();
             events = 5 * nodes * seconds;
             isFaulty = scenario.faults().size() > 0;
             cpuSeconds = events * 1e-6;

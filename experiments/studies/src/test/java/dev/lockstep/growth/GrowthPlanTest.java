@@ -28,6 +28,22 @@ class GrowthPlanTest {
     }
 
     @Test
+    void aMassCrashGrowsTenfoldWithTheCluster() {
+        Scenario small = SWIM.scenario(Condition.MASS_CRASH, LinkOrdering.DATAGRAM, Size.BASE, 0);
+        Scenario large = SWIM.scenario(Condition.MASS_CRASH, LinkOrdering.DATAGRAM, Size.SHORT, 0);
+
+        assertThat(Runner.run(small, 1).faults()).hasSize(4).allMatch(FaultWindow::hadEffect);
+        assertThat(Runner.run(large, 1).faults()).hasSize(40).allMatch(FaultWindow::hadEffect);
+    }
+
+    @Test
+    void aMassPartitionRecurs() {
+        Scenario large = SWIM.scenario(Condition.MASS_PARTITION, LinkOrdering.DATAGRAM, Size.SHORT, 0);
+
+        assertThat(Runner.run(large, 1).faults()).hasSize(4).allMatch(FaultWindow::hadEffect);
+    }
+
+    @Test
     void optionsThatEnableOperationsGetALoad() {
         List<String> set = List.of("duration=4s", "options.extensions.userEvents.enabled=true");
         Scenario base = GrowthPlan.of(Protocols.named("swim"), 4, 1, set).base();
@@ -44,7 +60,7 @@ class GrowthPlanTest {
     @Test
     void aProtocolWithCheapOperationsGetsManyNodesAndMoreLoad() {
         Scenario base = new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofHours(1))
-                .plan()
+                .plan(Condition.CALM)
                 .base();
         assertThat(base.nodes()).isEqualTo(100);
         assertThat(Runner.run(base, 1).operations().succeeded()).isGreaterThan(5_000);
@@ -54,7 +70,7 @@ class GrowthPlanTest {
     void aPilotRunThatExceedsTheBudgetIsUnaffordable() {
         PlanSizing sizing = new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofNanos(-1));
 
-        assertThat(sizing.plan().base().nodes()).isEqualTo(4);
+        assertThat(sizing.plan(Condition.CALM).base().nodes()).isEqualTo(4);
     }
 
     private static Usage measure(Condition condition, double calmUtilization) {
