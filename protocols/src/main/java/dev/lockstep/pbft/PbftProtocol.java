@@ -321,7 +321,14 @@ public final class PbftProtocol
     @Override
     public Sizing sizing(int replicas) {
         // a batch takes 2n² messages, half of which are in flight at once
-        double rate = replicas <= 128 ? Sizing.ANY_RATE : 2e5 / replicas / replicas;
-        return new Sizing(rate, 2_000 + 36.0 * replicas, 5_000 + 135.0 * replicas, 60_000 + 450.0 * replicas);
+        double rate = Math.min(5e4, 2.5e7 / replicas) / replicas / replicas;
+        double steppedRate = replicas <= 128 ? Sizing.ANY_RATE : 2e5 / replicas / replicas;
+        return new Sizing(
+                rate, steppedRate, 2_000 + 36.0 * replicas, 5_000 + 135.0 * replicas, 60_000 + 450.0 * replicas);
+    }
+
+    @Override
+    public int maxAffordableReplicas() {
+        return 1_000;
     }
 }

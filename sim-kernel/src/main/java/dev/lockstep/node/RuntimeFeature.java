@@ -98,6 +98,9 @@ public enum RuntimeFeature {
     FULL_EXPLORATION_OF_STRICT_FILES(6),
     /** A memory limit is inspected every second and at the end, and counts the content of every JDK object. */
     COMPLETE_MEMORY_LIMITS(6),
+    /** The default rate falls gradually with the size of the cluster, and runs that are compared share the lowest. */
+    GRADUAL_DEFAULT_LOAD(6),
+
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

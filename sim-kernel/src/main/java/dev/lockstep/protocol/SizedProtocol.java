@@ -8,4 +8,9 @@ public interface SizedProtocol {
 
     /** Returns what a cluster of this many replicas costs to simulate. */
     Sizing sizing(int replicas);
+
+    /** Returns the most replicas with which the few operations of the lowest default load are simulated in seconds. */
+    default int maxAffordableReplicas() {
+        return Integer.MAX_VALUE;
+    }
 }

@@ -37,10 +37,10 @@ public final class TuningResult extends StudyResult<TuningResult> {
         this.checks = checks;
     }
 
-    /** Returns the scenario with the best setting applied. */
+    /** Returns the scenario with the best setting applied, and with the load under which it ran. */
     public Scenario scenario() {
         return ScenarioTree.of(tuning.plan().scenario())
-                .with(feasible().setting().assignments())
+                .with(feasible().standaloneSetting().assignments())
                 .bind();
     }
 

@@ -13,6 +13,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Goal;
 import dev.lockstep.tuning.ParameterEffects;
@@ -74,6 +75,7 @@ public final class TuningReport {
         }
         return summary.results(tuning.hasFound() ? List.of(setting()) : List.of())
                 .results(verdict())
+                .results(loadNote())
                 .results(tuning.ending() == Tuning.Ending.BUDGET ? List.of(ending()) : List.of());
     }
 
@@ -96,7 +98,8 @@ public final class TuningReport {
             new EffectsReport(effects, goal).addTo(report);
         }
         report.section(Report.RESULT);
-        String yaml = tuning.setting().yaml();
+        loadNote().forEach(note -> report.gap().prose(note));
+        String yaml = tuning.standaloneSetting().yaml();
         if (tuning.hasFound()) {
             report.gap().prose(setting());
             report.textOnly(yaml.indent(2).lines().toList());
@@ -107,9 +110,15 @@ public final class TuningReport {
         return report.gap().findings(verdict());
     }
 
+    private List<String> loadNote() {
+        return DefaultRate.sharedIn(tuning.plan().scenario()).map(rate -> "note: " + rate.sharedNote()).stream()
+                .toList();
+    }
+
     private String setting() {
         String separator = isCommandLine ? " --set " : " ";
-        return "setting" + separator + String.join(separator, tuning.setting().assignments());
+        return "setting" + separator
+                + String.join(separator, tuning.standaloneSetting().assignments());
     }
 
     /** Returns the report as the fields of a JSON object. */
@@ -129,7 +138,7 @@ public final class TuningReport {
         json.put("startCrossed", tuning.startCrossed());
         json.put("steps", tuning.steps());
         json.put("ending", tuning.ending());
-        json.put("setting", tuning.setting().assignments());
+        json.put("setting", tuning.standaloneSetting().assignments());
         json.put("found", tuning.found());
         json.put("gain", tuning.gain());
         json.put("crossed", tuning.crossed());

@@ -1,53 +1,43 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
-import dev.lockstep.protocol.Sizing;
-import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
-import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Workload;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The workload of a scenario that sets none: {@link OpenLoop#defaults} with only the operations that the protocol
- * supports, and at a lower rate in a very large cluster.
+ * supports, and at the {@link DefaultRate} of its cluster.
  */
 @Internal
 public final class DefaultWorkload {
     static final String FIELD = "workload";
 
     private static final OpenLoop USUAL = OpenLoop.defaults();
-    private static final double USUAL_RATE = ((Rate.Steady) USUAL.rate()).perSecond();
-
-    /** Six operations in the default minute. */
-    private static final double MIN_RATE = 0.1;
-
-    /** At a lower rate arrivals are evenly spaced, so that a short run has operations with every seed. */
-    private static final double MIN_POISSON_RATE = 10;
 
     private DefaultWorkload() {}
 
     /** Returns the default workload. The arguments need not be valid, because the scenario is validated later. */
-    static Workload of(String protocolName, Record options, int nodes, int clients, int groups, int revision) {
-        Protocol<?> protocol = Protocols.named(protocolName);
-        if (!RuntimeFeature.ADAPTED_DEFAULT_LOAD.isIn(revision)
+    static Workload of(DefaultRate own, Record options, int clients, UnsetFields unset) {
+        Protocol<?> protocol = Protocols.named(own.protocol());
+        if (!RuntimeFeature.ADAPTED_DEFAULT_LOAD.isIn(own.revision())
                 || clients < 1
-                || groups < 1
+                || own.groups() < 1
                 || !protocol.defaultOptions().getClass().isInstance(options)) {
             return USUAL;
         }
-        double rate = rate(protocol, nodes, groups);
-        Arrivals arrivals =
-                rate / groups < MIN_POISSON_RATE && rate < USUAL_RATE ? Arrivals.CONSTANT : USUAL.arrivals();
-        OpenLoop load = new OpenLoop(arrivals, rate, USUAL.start(), USUAL.stop(), USUAL.operations());
+        DefaultRate rate = own.orShared(unset);
+        OpenLoop load =
+                new OpenLoop(rate.arrivals(), rate.perSecond(), USUAL.start(), USUAL.stop(), USUAL.operations());
         return OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load));
     }
 
@@ -56,32 +46,11 @@ public final class DefaultWorkload {
         if (revision == scenario.effectiveRevision() || !isUsedBy(scenario)) {
             return scenario;
         }
-        Workload load = of(
-                scenario.protocol(),
-                scenario.options(),
-                scenario.nodes(),
-                scenario.clients(),
-                scenario.groups(),
-                revision);
+        DefaultRate rate = new DefaultRate(scenario.protocol(), scenario.nodes(), scenario.groups(), revision);
+        Workload load = of(rate, scenario.options(), scenario.clients(), scenario.unset());
         return load.equals(scenario.workload())
                 ? scenario
                 : scenario.toBuilder().workload(load).unvalidated();
-    }
-
-    /** Returns the default rate of all groups together, in operations per second. */
-    static double rate(Protocol<?> protocol, int nodes, int groups) {
-        double affordable = protocol instanceof SizedProtocol sized
-                ? sized.sizing(nodes / groups).affordableRate()
-                : Sizing.ANY_RATE;
-        return oneDigit(Math.min(USUAL_RATE, Math.max(MIN_RATE * groups, affordable)))
-                .doubleValue();
-    }
-
-    /** Rounds down to one significant digit. */
-    static BigDecimal oneDigit(double value) {
-        return BigDecimal.valueOf(value)
-                .round(new MathContext(1, RoundingMode.DOWN))
-                .stripTrailingZeros();
     }
 
     /** Returns whether a scenario has clients and sets no workload. */
@@ -89,35 +58,71 @@ public final class DefaultWorkload {
         return scenario.clients() > 0 && scenario.unset().contains(FIELD);
     }
 
+    static boolean hasDefaultRate(Scenario scenario) {
+        return isUsedBy(scenario) && !scenario.workload().equals(OperationKinds.IDLE);
+    }
+
+    /** Returns the most replicas per group with which a scenario may run. Setting a workload or duration lifts the limit. */
+    public static int maxReplicas(Scenario scenario) {
+        return DefaultRate.canShare(scenario)
+                        && scenario.unset().contains("duration")
+                        && Protocols.named(scenario.protocol()) instanceof SizedProtocol sized
+                ? sized.maxAffordableReplicas()
+                : Integer.MAX_VALUE;
+    }
+
+    /**
+     * Rejects a cluster that has more than {@link #maxReplicas}.
+     *
+     * @throws InvalidInputException with a size that fits, and the settings that run it anyway
+     */
+    public static void requireAffordable(Scenario scenario) {
+        long maxNodes = (long) maxReplicas(scenario) * scenario.groups();
+        if (scenario.nodes() > maxNodes) {
+            throw new InvalidInputException("nodes=" + scenario.nodes() + " must be at most " + maxNodes + " for "
+                    + scenario.protocol()
+                    + " with the default workload and duration, because even a few operations take"
+                    + " long to simulate: use --set nodes=" + maxNodes + ", or run it anyway with --set duration="
+                    + DurationText.format(scenario.duration()));
+        }
+    }
+
     /** Returns a note if the default rate was lowered for this scenario. */
     static Optional<String> note(Scenario scenario) {
-        if (!isUsedBy(scenario)
-                || scenario.workload().equals(USUAL)
-                || scenario.workload().equals(OperationKinds.IDLE)) {
+        if (!hasDefaultRate(scenario) || scenario.workload().equals(USUAL)) {
             return Optional.empty();
         }
-        double rate = rate(Protocols.named(scenario.protocol()), scenario.nodes(), scenario.groups());
-        return rate == USUAL_RATE
-                ? Optional.empty()
-                : Optional.of("the default load of " + scenario.protocol() + " with nodes=" + scenario.nodes() + " is "
-                        + oneDigit(rate).toPlainString() + " op/s instead of "
-                        + oneDigit(USUAL_RATE).toPlainString()
-                        + "; set workload.openLoop.rate for another");
+        return DefaultRate.sharedIn(scenario)
+                .map(DefaultRate::sharedNote)
+                .or(() -> Optional.of(DefaultRate.of(scenario))
+                        .filter(DefaultRate::isLowered)
+                        .map(DefaultRate::note));
     }
 
     /** Returns a warning if scenarios that are compared have different loads because a default was adapted. */
     public static Optional<String> differenceAmong(List<Scenario> scenarios) {
         boolean isAdapted = scenarios.stream()
                 .anyMatch(scenario -> isUsedBy(scenario) && !scenario.workload().equals(USUAL));
-        if (!isAdapted && DefaultMix.differsAmong(scenarios)) {
-            return Optional.of(
-                    "these protocols run different kinds of operations; set the workload's operations to compare them under the same load");
+        boolean differs = isAdapted && differ(scenarios, Scenario::workload);
+        if (differs && differ(scenarios, DefaultWorkload::withoutDefaultMix)) {
+            return Optional.of("these runs have different loads, because the default workload depends on "
+                    + (differ(scenarios, Scenario::effectiveRevision) ? "runtimeRevision, " : "")
+                    + (differ(scenarios, Scenario::groups) ? "groups, " : "")
+                    + "protocol and nodes; set workload in all of them to compare them under the same load");
         }
-        return isAdapted
-                        && scenarios.stream().map(Scenario::workload).distinct().count() > 1
+        return differs || DefaultMix.differsAmong(scenarios)
                 ? Optional.of(
-                        "these runs have different loads, because the default workload depends on protocol and nodes;"
-                                + " set workload to compare them under the same load")
+                        "these protocols run different kinds of operations; set the workload's operations to compare them under the same load")
                 : Optional.empty();
+    }
+
+    private static Workload withoutDefaultMix(Scenario scenario) {
+        return DefaultRate.canShare(scenario) && scenario.workload() instanceof OpenLoop open
+                ? open.withOperations(USUAL.operations())
+                : scenario.workload();
+    }
+
+    private static boolean differ(List<Scenario> scenarios, Function<Scenario, Object> property) {
+        return scenarios.stream().map(property).distinct().count() > 1;
     }
 }

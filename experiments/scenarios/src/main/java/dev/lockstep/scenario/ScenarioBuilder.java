@@ -207,7 +207,7 @@ public final class ScenarioBuilder {
 
     /**
      * Sets the operations that clients invoke, and their timing. The default is {@link OpenLoop#defaults} without the
-     * operations that the protocol does not support. A very large cluster gets a lower rate, as {@link Scenario#notes}
+     * operations that the protocol does not support. A larger cluster gets a lower rate, as {@link Scenario#notes}
      * then reports.
      */
     public ScenarioBuilder workload(Workload workload) {
@@ -422,6 +422,7 @@ public final class ScenarioBuilder {
     /** Builds the scenario without validating the fields against each other, as a base for further changes. */
     @Internal
     public Scenario unvalidated() {
+        int revision = Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST);
         return new Scenario(
                 name,
                 description,
@@ -435,17 +436,8 @@ public final class ScenarioBuilder {
                 disk,
                 unset.contains(DefaultWorkload.FIELD)
                         ? DefaultWorkload.of(
-                                protocol,
-                                options,
-                                nodes,
-                                clients,
-                                groups,
-                                Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST))
-                        : DefaultMix.applyTo(
-                                workload,
-                                Protocols.named(protocol),
-                                options,
-                                Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST)),
+                                new DefaultRate(protocol, nodes, groups, revision), options, clients, unset)
+                        : DefaultMix.applyTo(workload, Protocols.named(protocol), options, revision),
                 administration,
                 randomAdministration,
                 faults,

@@ -7,6 +7,9 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Rate;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +73,7 @@ public final class ShorterRun {
                 && stop.toSeconds() > start
                 && stop.compareTo(scenario.duration()) < 0;
         double loaded = (stopsEarly ? Objects.requireNonNull(stop) : scenario.duration()).toSeconds() - start;
-        long wanted = DefaultWorkload.oneDigit(Math.max(MIN_LOADED_SECONDS, loaded / factor))
-                .longValue();
+        long wanted = oneDigit(Math.max(MIN_LOADED_SECONDS, loaded / factor)).longValue();
         for (long length = wanted; length <= loaded / 2; length *= 2) {
             if (keepsFaults(scenario, Duration.ofSeconds(start + length))
                     && choose(List.of("duration=" + DurationText.format(Duration.ofSeconds(start + length))))) {
@@ -84,9 +86,9 @@ public final class ShorterRun {
     /** Lowers a steady rate, and returns the factor achieved. Batching hides a small change, so it makes a large one. */
     private double lowerRate(double factor) {
         double rate = steadyRate();
-        double usual = DefaultWorkload.rate(Protocols.named(scenario.protocol()), scenario.nodes(), scenario.groups());
+        double usual = DefaultRate.of(scenario).perSecond();
         double lower = Math.max(scenario.groups(), Math.min(usual, rate / factor / 10));
-        return lower <= rate / 10 && choose(rate(lower)) ? rate / lower : 1;
+        return lower <= rate / 10 && choose(rate(oneDigit(lower).doubleValue())) ? rate / lower : 1;
     }
 
     private void shrink(double factor) {
@@ -111,8 +113,12 @@ public final class ShorterRun {
     }
 
     private static int fewer(int count, double factor) {
-        return DefaultWorkload.oneDigit(Math.max(1, count / Math.min(10, factor)))
-                .intValue();
+        return oneDigit(Math.max(1, count / Math.min(10, factor))).intValue();
+    }
+
+    /** Rounds down to one significant digit. */
+    private static BigDecimal oneDigit(double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(1, RoundingMode.DOWN));
     }
 
     private double steadyRate() {
@@ -125,8 +131,7 @@ public final class ShorterRun {
 
     /** Assigning a rate makes a default workload explicit, so the assignments repeat what was adapted in it. */
     private List<String> rate(double rate) {
-        List<String> assignments =
-                new ArrayList<>(List.of(RATE + DefaultWorkload.oneDigit(rate).toPlainString()));
+        List<String> assignments = new ArrayList<>(List.of(RATE + DefaultRate.text(rate)));
         if (DefaultWorkload.isUsedBy(scenario) && scenario.workload() instanceof OpenLoop open) {
             if (open.arrivals() != OpenLoop.defaults().arrivals()) {
                 assignments.add("workload.openLoop.arrivals=" + open.arrivals());

@@ -49,13 +49,13 @@ class DefaultWorkloadTest {
     }
 
     @Test
-    void onlyAVeryLargeClusterGetsALowerRateAndReportsIt() {
-        Scenario ordinary = Scenario.builder("pbft").nodes(100).build();
+    void aLargeClusterGetsALowerRateAndReportsIt() {
+        Scenario ordinary = Scenario.builder("pbft").nodes(7).build();
         Scenario large = ordinary.toBuilder().nodes(1_000).build();
 
         assertThat(ordinary.workload()).isEqualTo(OpenLoop.defaults());
         assertThat(ordinary.notes()).isEmpty();
-        assertThat(large.notes()).singleElement().asString().contains("0.2 op/s instead of 1000");
+        assertThat(large.notes()).singleElement().asString().contains("0.05 operations/s in total instead of 1000");
         assertThat(DefaultWorkload.differenceAmong(List.of(ordinary, large))).isPresent();
         assertThat(DefaultWorkload.differenceAmong(List.of(large, large))).isEmpty();
     }

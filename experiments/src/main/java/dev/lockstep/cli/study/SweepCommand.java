@@ -157,7 +157,7 @@ public final class SweepCommand extends Subcommand {
             }
             FailedCode.rethrowOutOfMemory(e);
             int exitCode = session.defect(e);
-            List<String> assignments = new ArrayList<>(e.cell().assignments());
+            List<String> assignments = new ArrayList<>(e.cell().standaloneAssignments());
             if (execution.plan().base().defaultRevision() < RuntimeRevision.LATEST) {
                 assignments.add(
                         ScenarioTree.REVISION + "=" + e.cell().scenario().effectiveRevision());

@@ -131,7 +131,7 @@ public final class TuneCommand extends Subcommand {
         int runsAtOnce = workers.count();
         session.status(TuningOutput.heading(plan));
         session.studies(List.of(plan.scenario()));
-        Setting known = known(plan, source);
+        Setting known = known(plan, source.with(plan.loadAssignments()));
         UndecidedRuns undecided =
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
         Tuning tuning;

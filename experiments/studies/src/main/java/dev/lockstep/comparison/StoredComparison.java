@@ -6,6 +6,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Observation;
@@ -306,7 +307,13 @@ public final class StoredComparison {
             return axis == null ? "not set" : axis.values().get(0);
         }
 
+        private static String sharedLoad(StoredSide side) {
+            DefaultRate rate = side.sharedRate();
+            return rate == null ? "none" : String.join(" ", rate.assignments());
+        }
+
         private void noteScenarios() {
+            note("the default load that their cells share", sharedLoad(first), sharedLoad(other));
             JsonNode inFirst = first.sweep().scenario();
             JsonNode inOther = other.sweep().scenario();
             String firstVersion = first.sweep().lockstepVersion();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.preset.Presets;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.StoredRevision;
@@ -23,14 +24,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder the sweep's directory
  * @param sweep the sweep's definition
+ * @param sharedRate the default rate that its cells share, or null
  */
-record StoredSide(Path folder, StoredSweep sweep) {
+record StoredSide(Path folder, StoredSweep sweep, @Nullable DefaultRate sharedRate) {
 
     /** The key by which runs are paired. */
     record Key(Map<String, String> parameters, long seed) {}
 
     static StoredSide read(Path folder) {
-        return new StoredSide(folder, StoredSweep.read(folder));
+        StoredSweep sweep = StoredSweep.read(folder);
+        return new StoredSide(folder, sweep, sweep.sharedRate(folder).orElse(null));
     }
 
     /** Returns the axis of a parameter, or null if the sweep did not set it. */
@@ -81,7 +84,7 @@ record StoredSide(Path folder, StoredSweep sweep) {
         ScenarioTree tree = sweep.base();
         try {
             tree = tree.with(assignments);
-            return StoredRevision.write(tree.bind(), true);
+            return StoredRevision.write(sharedRate == null ? tree.bind() : sharedRate.shareWith(tree.bind()), true);
         } catch (InvalidInputException notLoaded) {
             return tree.toJson();
         }

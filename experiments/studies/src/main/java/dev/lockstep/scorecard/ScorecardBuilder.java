@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ClusterSizes;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -23,6 +24,7 @@ import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.Workloads;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -163,7 +165,7 @@ public final class ScorecardBuilder {
         // one trial without faults, one of capacity, and one for each size and disruption
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>();
-        OpenLoop load = load(notes);
+        OpenLoop load = withLowestDefaultRate(load(notes), sizes, notes);
         List<Contender> contenders = protocols.keySet().stream()
                 .map(name -> withRequestedChecks(contender(name, load)))
                 .toList();
@@ -236,6 +238,31 @@ public final class ScorecardBuilder {
                     + " op/s");
         }
         return supportedByAll(load.withOperations(mixOf(Renewals.mainLoad(workload))), notes);
+    }
+
+    /** If the environment sets no workload, lowers its load to the lowest default of any column at any of its sizes. */
+    private OpenLoop withLowestDefaultRate(OpenLoop load, List<Integer> sizes, List<String> notes) {
+        if (!DefaultRate.canShare(environment)) {
+            return load;
+        }
+        DefaultRate own = DefaultRate.of(environment);
+        List<DefaultRate> rates = new ArrayList<>(List.of(own));
+        protocols.forEach((column, protocol) -> {
+            int nodes = Math.max(
+                    Collections.max(sizes), contender(column, load).scenario().nodes());
+            rates.add(new DefaultRate(protocol.name(), nodes, 1, own.revision()));
+        });
+        DefaultRate lowest = DefaultRate.lowestIfDifferent(rates)
+                .filter(rate -> rate.perSecond() < own.perSecond() / environment.groups())
+                .orElse(own);
+        if (lowest.isLowered()) {
+            notes.add(lowest.sharedNote());
+            long gapMillis = Math.round(1_000 * lowest.groups() / lowest.perSecond());
+            notes.add("at this load, operations are " + gapMillis + " ms apart, which limits the precision of outages");
+        }
+        return lowest.equals(own)
+                ? load
+                : new OpenLoop(lowest.arrivals(), lowest.perSecond(), load.start(), load.stop(), load.operations());
     }
 
     private static OperationMix mixOf(Workload workload) {

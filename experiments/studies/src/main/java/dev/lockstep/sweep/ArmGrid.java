@@ -95,7 +95,8 @@ public final class ArmGrid {
         }
         seeds.requireRoom(all.stream().mapToInt(axis -> axis.values().size()).reduce(1, Math::multiplyExact));
         ScenarioTree base = arms.values().iterator().next();
-        return new SweepExecution(new SweepPlan(base, all, seeds, cells()), workers, RunExecutor.SIMULATED);
+        List<Cell> cells = new CellSource(base, null, computed).withSharedLoad(cells());
+        return new SweepExecution(new SweepPlan(base, all, seeds, cells), workers, RunExecutor.SIMULATED);
     }
 
     private List<Axis> allAxes() {

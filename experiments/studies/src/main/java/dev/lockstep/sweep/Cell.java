@@ -3,6 +3,8 @@ package dev.lockstep.sweep;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,6 +48,14 @@ public record Cell(int index, Map<String, String> parameters, Scenario scenario,
     /** Returns the parameters in {@code --set} syntax, in axis order. */
     public List<String> assignments() {
         return assignments(parameters);
+    }
+
+    /** Returns the assignments with which the base scenario gives this cell outside its sweep, including a shared load. */
+    @Internal
+    public List<String> standaloneAssignments() {
+        List<String> all = assignments(parameters);
+        DefaultRate.sharedIn(scenario).ifPresent(rate -> all.addAll(rate.assignments()));
+        return all;
     }
 
     static List<String> assignments(Map<String, String> parameters) {

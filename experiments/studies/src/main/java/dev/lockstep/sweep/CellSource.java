@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -55,9 +56,20 @@ final class CellSource {
 
     /** Creates the cell with the given parameter values. */
     Cell cell(int index, Map<String, String> parameters) {
-        List<String> assignments = Cell.assignments(parameters);
-        Scenario scenario = bind(assignments);
-        Record experimentParameters = parameters(assignments);
+        return cell(index, parameters, bind(Cell.assignments(parameters)));
+    }
+
+    /** Returns the cells with the lowest of their default loads. */
+    List<Cell> withSharedLoad(List<Cell> cells) {
+        return DefaultRate.sharedBy(cells.stream().map(Cell::scenario).toList())
+                .map(rate -> cells.stream()
+                        .map(cell -> cell(cell.index(), cell.parameters(), rate.shareWith(cell.scenario())))
+                        .toList())
+                .orElse(cells);
+    }
+
+    private Cell cell(int index, Map<String, String> parameters, Scenario scenario) {
+        Record experimentParameters = parameters(Cell.assignments(parameters));
         return experimentParameters == null
                 ? Cell.of(index, parameters, scenario)
                 : Cell.of(index, parameters, scenario, experimentParameters);

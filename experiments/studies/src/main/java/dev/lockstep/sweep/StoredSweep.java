@@ -10,6 +10,7 @@ import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.preset.AssignedSettings;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -153,7 +154,10 @@ public record StoredSweep(
     private static boolean followsFromLabels(Cell cell, ScenarioTree base) {
         try {
             return !AssignedSettings.isRedacted(cell.text())
-                    || Cell.of(0, Map.of(), base.with(cell.assignments()).bind())
+                    || Cell.of(
+                                    0,
+                                    Map.of(),
+                                    base.with(cell.standaloneAssignments()).bind())
                             .scenarioHash()
                             .equals(cell.scenarioHash());
         } catch (InvalidInputException e) {
@@ -213,9 +217,26 @@ public record StoredSweep(
                 .toList();
         JsonNode fixed =
                 base.has(WORKLOAD) ? base.get(WORKLOAD) : LockstepMapper.json().toTree(OpenLoop.defaults());
-        return defaults.stream().map(LockstepMapper.json()::toTree).allMatch(fixed::equals)
+        return sharedRate(plan).isEmpty()
+                        && defaults.stream().map(LockstepMapper.json()::toTree).allMatch(fixed::equals)
                 ? base
                 : base.put(WORKLOAD, UnsetFields.AUTO);
+    }
+
+    private static Optional<DefaultRate> sharedRate(SweepPlan plan) {
+        return plan.cells().stream()
+                .flatMap(cell -> DefaultRate.sharedIn(cell.scenario()).stream())
+                .findFirst();
+    }
+
+    /** Returns the default rate that the cells share, or empty if there is none or the plan cannot be reconstructed. */
+    @Internal
+    public Optional<DefaultRate> sharedRate(Path directory) {
+        try {
+            return adaptsWorkload() ? sharedRate(wholePlan(directory)) : Optional.empty();
+        } catch (InvalidInputException notReconstructed) {
+            return Optional.empty();
+        }
     }
 
     private boolean adaptsWorkload() {

@@ -208,6 +208,7 @@ public final class Sweep {
             sizeListener.accept(cellCount(factors).intValueExact());
             problems.attempt(() ->
                             GridValidator.cells(source, new Combinations(source, distinct, conditions).of(design)))
+                    .map(source::withSharedLoad)
                     .ifPresent(cells::addAll);
         }
         if (!problems.isEmpty()) {

@@ -50,9 +50,10 @@ public final class Tuner {
         this.plan = plan;
         this.budget = new SearchBudget(plan.budget(), System::nanoTime, progress);
         ThresholdMeasure measure = plan.goal().measure();
+        ScenarioTree loaded = source.with(plan.loadAssignments());
         Evaluator runs = measure == null
-                ? new SaturationEvaluator(plan, source, workers, budget, sink)
-                : new RunEvaluator(plan, source, measure, workers, budget, sink);
+                ? new SaturationEvaluator(plan, loaded, workers, budget, sink)
+                : new RunEvaluator(plan, loaded, measure, workers, budget, sink);
         // Each parameter has four neighborhood sizes, in two directions.
         long expected = 8L * plan.seeds().count() * plan.parameters().size();
         this.evaluator = new RecordingEvaluator(runs, () -> budget.expect(expected));

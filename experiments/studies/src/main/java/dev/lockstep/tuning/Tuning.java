@@ -3,7 +3,9 @@ package dev.lockstep.tuning;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,5 +97,17 @@ public record Tuning(
     /** Returns whether the search found a better setting. */
     public boolean hasFound() {
         return !setting.changes().isEmpty();
+    }
+
+    /** Returns the best setting together with the shared load under which it ran. It is empty if nothing was found. */
+    @Internal
+    public Setting standaloneSetting() {
+        Map<String, String> changes = new LinkedHashMap<>();
+        for (String assignment : plan.loadAssignments()) {
+            String[] pathAndValue = assignment.split("=", 2);
+            changes.put(pathAndValue[0], pathAndValue[1]);
+        }
+        changes.putAll(setting.changes());
+        return hasFound() ? new Setting(changes) : setting;
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -18,7 +19,7 @@ import java.util.Set;
 /**
  * The parameters of a tuning search.
  *
- * @param scenario the starting point
+ * @param scenario the starting point. If it sets no workload, it gets the lowest default load in the search space
  * @param goal the metric to optimize
  * @param bounds the thresholds that every run must meet, in the syntax of {@link Thresholds#parse}; may be empty
  * @param parameters the fields to vary, in search order; at least one
@@ -54,6 +55,7 @@ public record TuningPlan(
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
         requireSearchSpace(scenario, bounds, parameters, true);
+        scenario = SharedLoad.applyTo(scenario, parameters);
         if (goal.measure() == null) {
             new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MAX_RATE);
         }
@@ -140,6 +142,12 @@ public record TuningPlan(
             throw new InvalidInputException(name + " " + settings + " must be 0, or from " + required + " to "
                     + SpaceFillingSample.MAX_SIZE + " for these parameters");
         }
+    }
+
+    /** Returns the assignments of the default load that all settings share, or none if it is the same anyway. */
+    @Internal
+    public List<String> loadAssignments() {
+        return DefaultRate.sharedIn(scenario).map(DefaultRate::assignments).orElse(List.of());
     }
 
     /** Returns the plan of a saturation search for a changed scenario under these bounds. */

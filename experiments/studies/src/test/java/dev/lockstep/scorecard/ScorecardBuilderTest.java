@@ -5,11 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Rate;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScorecardBuilderTest {
+
+    @Test
+    void anEnvironmentWithoutAWorkloadGetsTheLowestDefaultLoadOfAnyColumnAndSize() {
+        ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft"))
+                .environment(Scenario.fromYaml("protocol: raft"))
+                .sizes(List.of(4, 50))
+                .build();
+
+        assertThat(plan.load().rate()).isEqualTo(Rate.steady(20));
+        assertThat(plan.notes())
+                .anyMatch(note -> note.contains("pbft with nodes=50: 20 operations/s"))
+                .anyMatch(note -> note.contains("50 ms apart"));
+    }
 
     @Test
     void everyProtocolGetsTheEnvironmentAndOnlyItsOwnGetsTheOptions() {

@@ -3,9 +3,12 @@ package dev.lockstep.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.Rate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +21,48 @@ class StoredDefaultWorkloadTest {
 
     private static SweepPlan plan(ScenarioTree base) {
         return Sweep.of(base).axis("nodes", "5", "1000").plan();
+    }
+
+    private static List<Rate> rates(SweepPlan plan) {
+        return plan.cells().stream()
+                .map(cell -> ((OpenLoop) cell.scenario().workload()).rate())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("bases")
+    void cellsShareTheLowestDefaultLoadAndTheirAssignmentsReproduceIt(ScenarioTree base, @TempDir Path directory) {
+        SweepPlan plan = plan(base);
+        SweepFolder.create(directory, plan).close();
+
+        assertThat(rates(plan)).containsOnly(Rate.steady(50));
+        assertThat(StoredSweep.read(directory)
+                        .sharedRate(directory)
+                        .orElseThrow()
+                        .perSecond())
+                .isEqualTo(50);
+        for (Cell cell : plan.cells()) {
+            assertThat(cell.scenario().notes()).singleElement().asString().contains("share", "nodes=1000: 50 ");
+            assertThat(base.with(cell.standaloneAssignments()).bind()).isEqualTo(cell.scenario());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("bases")
+    void theCellsOfAnEarlierReleaseKeepTheirOwnLoads(ScenarioTree base) {
+        assertThat(rates(plan(base.asOfRelease(5)))).containsExactly(Rate.steady(1_000), Rate.steady(50));
+    }
+
+    @Test
+    void armsShareTheLowestDefaultLoadUnlessTheySetOne() {
+        SweepPlan plan = new ArmGrid()
+                .arm("raft", ScenarioTree.parse("protocol: raft"))
+                .arm("pbft", ScenarioTree.parse("{protocol: pbft, nodes: 100}"))
+                .arm("set", ScenarioTree.parse("{protocol: raft, workload: {openLoop: {rate: 70}}}"))
+                .prepare(Seeds.range(1, 2), 1)
+                .plan();
+
+        assertThat(rates(plan)).containsExactly(Rate.steady(5), Rate.steady(5), Rate.steady(70));
     }
 
     @ParameterizedTest

@@ -30,12 +30,15 @@ public final class UnsetFields {
     private final Set<String> automatic;
     private final @Nullable ObjectNode source;
     private final List<FormerValue> former;
+    private final @Nullable Record context;
 
     private UnsetFields(
             Collection<String> names,
             Collection<String> automatic,
             @Nullable ObjectNode source,
-            List<FormerValue> former) {
+            List<FormerValue> former,
+            @Nullable Record context) {
+        this.context = context;
         this.former = List.copyOf(former);
         this.source = source;
         this.names = Collections.unmodifiableSet(new TreeSet<>(names));
@@ -44,7 +47,7 @@ public final class UnsetFields {
 
     /** Returns unset fields that mean the same as their default. They affect neither equality nor serialization. */
     public static UnsetFields of(String... names) {
-        return new UnsetFields(List.of(names), List.of(), null, List.of());
+        return new UnsetFields(List.of(names), List.of(), null, List.of(), null);
     }
 
     /**
@@ -52,7 +55,7 @@ public final class UnsetFields {
      * {@value #AUTO}.
      */
     public static UnsetFields automatic(String... names) {
-        return new UnsetFields(List.of(), List.of(names), null, List.of());
+        return new UnsetFields(List.of(), List.of(names), null, List.of(), null);
     }
 
     /** Returns the names of the fields of a record class that accept {@value #AUTO}. */
@@ -75,23 +78,24 @@ public final class UnsetFields {
                 names.stream().filter(other -> !other.equals(name)).toList(),
                 automatic.stream().filter(other -> !other.equals(name)).toList(),
                 source,
-                former.stream().filter(value -> !value.overlaps(path)).toList());
+                former.stream().filter(value -> !value.overlaps(path)).toList(),
+                context);
     }
 
     /** Returns a copy in which {@code name} is reset to {@value #AUTO}. */
     public UnsetFields withAutomatic(String name) {
         return new UnsetFields(
-                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former);
+                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former, context);
     }
 
     /** Returns a copy that has the automatic fields of {@code other} instead of its own. */
     public UnsetFields withAutomaticOf(UnsetFields other) {
-        return new UnsetFields(names, other.automatic, source, former);
+        return new UnsetFields(names, other.automatic, source, former, context);
     }
 
     /** Returns a copy that holds the fields as the user wrote them. They affect neither equality nor serialization. */
     public UnsetFields withSource(@Nullable ObjectNode written) {
-        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former);
+        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former, context);
     }
 
     /** Returns a copy of the argument of {@link #withSource}, or null. */
@@ -101,7 +105,7 @@ public final class UnsetFields {
 
     /** Returns a copy with fields that follow the runtime revision until they are set. They affect neither equality nor serialization. */
     public UnsetFields withFormer(List<FormerValue> values) {
-        return new UnsetFields(names, automatic, source, values);
+        return new UnsetFields(names, automatic, source, values, context);
     }
 
     /** Returns the assignments that give the unset fields the values that they had in a runtime revision. */
@@ -110,6 +114,16 @@ public final class UnsetFields {
                 .filter(value -> revision <= value.lastRevision())
                 .map(value -> value.path() + "=" + value.value())
                 .toList();
+    }
+
+    /** Returns a copy with a value from outside the record on which its defaults depend. It affects neither equality nor serialization. */
+    public UnsetFields withContext(Record value) {
+        return new UnsetFields(names, automatic, source, former, value);
+    }
+
+    /** Returns the argument of {@link #withContext}, or null. */
+    public @Nullable Record context() {
+        return context;
     }
 
     Set<String> automaticNames() {

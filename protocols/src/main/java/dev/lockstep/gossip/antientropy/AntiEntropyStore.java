@@ -128,6 +128,6 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowCon
     @Override
     public Sizing sizing(int replicas) {
         // every replica stores every write
-        return new Sizing(replicas <= 1_024 ? Sizing.ANY_RATE : 1e5 / replicas, 400, 4_000, 16_000);
+        return new Sizing(5e4 / replicas, replicas <= 1_024 ? Sizing.ANY_RATE : 1e5 / replicas, 400, 4_000, 16_000);
     }
 }

@@ -44,13 +44,14 @@ public final class ClusterMemory {
     /** A larger heap is not worth suggesting. */
     private static final double LARGEST_HEAP_BYTES = 1e12;
 
-    private static final Sizing UNKNOWN = new Sizing(Sizing.ANY_RATE, MIN_BYTES_PER_NODE, MIN_BYTES_PER_NODE, 8_000);
+    private static final Sizing UNKNOWN =
+            new Sizing(Sizing.ANY_RATE, Sizing.ANY_RATE, MIN_BYTES_PER_NODE, MIN_BYTES_PER_NODE, 8_000);
 
     /** A load of this length includes the first election. */
     private static final Duration LOADED_TIME = Duration.ofSeconds(4);
 
     /** The expected writes of a loaded group: slightly fewer than at the lowest default rate. */
-    private static final double LOADED_WRITES = 2.5;
+    private static final double LOADED_WRITES = 1.4;
 
     private final Scenario scenario;
     private final Protocol<?> protocol;
@@ -67,7 +68,7 @@ public final class ClusterMemory {
     }
 
     /**
-     * Rejects a cluster that cannot fit.
+     * Rejects a cluster that cannot fit, or is too large for the default workload.
      *
      * @throws dev.lockstep.data.InvalidInputException with a size that fits
      */
@@ -76,6 +77,7 @@ public final class ClusterMemory {
         if (ampleBytes() > heapBytes && minBytes() > heapBytes) {
             throw HeapLimit.exceeded(subject(), minBytes(), remedies());
         }
+        DefaultWorkload.requireAffordable(scenario);
     }
 
     /** With kinds, each node holds the name of every node of its group. */
@@ -155,7 +157,7 @@ public final class ClusterMemory {
     List<String> fittingSize() {
         double budget = Math.max(heapBytes / 4.0, heapBytes - RESERVED_BYTES);
         int groups = scenario.groups();
-        int replicas = scenario.nodes() / groups;
+        int replicas = Math.min(scenario.nodes() / groups, DefaultWorkload.maxReplicas(scenario));
         int clients = scenario.clients() / groups;
         while (ampleBytes(groups, replicas, clients) > budget) {
             if (groups > 1) {

@@ -41,7 +41,7 @@ class ClusterMemoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"clients: 0", "duration: 1001ms", "network: {loss: 0.9}"})
+    @ValueSource(strings = {"clients: 0", "duration: 1001ms", "network: {loss: 0.9}, duration: 1m"})
     void aClusterThatMayFitOnlyGetsAWarning(String field) {
         ClusterMemory memory =
                 new ClusterMemory(Scenario.fromYaml("{protocol: pbft, nodes: 5000, " + field + "}"), HEAP);

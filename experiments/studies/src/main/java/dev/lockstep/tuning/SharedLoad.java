@@ -1,0 +1,70 @@
+package dev.lockstep.tuning;
+
+import com.google.common.primitives.Ints;
+import dev.lockstep.scenario.DefaultRate;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Gives all settings of a search one default load, so that no setting gains from a different one. */
+final class SharedLoad {
+    private SharedLoad() {}
+
+    /** Returns the scenario with the lowest default load in the search space, if its load would vary otherwise. */
+    static Scenario applyTo(Scenario scenario, List<Parameter> parameters) {
+        if (!DefaultRate.canShare(scenario)) {
+            return scenario;
+        }
+        DefaultRate own = DefaultRate.of(scenario);
+        // setting any part of a workload resets the rate
+        Scenario pinned = own.isLowered() && varies(parameters, "workload.*") ? own.shareWith(scenario) : scenario;
+        if (varies(parameters, "workload(\\.openLoop(\\.rate.*|\\.arrivals)?)?")) {
+            // such a parameter starts from the scenario's own value
+            return pinned;
+        }
+        List<DefaultRate> rates = new ArrayList<>(List.of(own));
+        for (String protocol : values(parameters, "protocol", scenario.protocol())
+                .filter(SharedLoad::isProtocol)
+                .toList()) {
+            for (int nodes : counts(parameters, "nodes", scenario.nodes())) {
+                for (int groups : counts(parameters, "groups", scenario.groups())) {
+                    rates.add(new DefaultRate(protocol, nodes, groups, own.revision()));
+                }
+            }
+        }
+        return DefaultRate.lowestIfDifferent(rates)
+                .map(rate -> rate.shareWith(scenario))
+                .orElse(pinned);
+    }
+
+    private static boolean varies(List<Parameter> parameters, String pathPattern) {
+        return parameters.stream().anyMatch(parameter -> parameter.path().matches(pathPattern));
+    }
+
+    private static boolean isProtocol(String name) {
+        try {
+            Protocols.named(name);
+            return true;
+        } catch (IllegalArgumentException skippedByTheSearch) {
+            return false;
+        }
+    }
+
+    private static List<Integer> counts(List<Parameter> parameters, String path, int start) {
+        return values(parameters, path, String.valueOf(start))
+                .flatMap(value -> Stream.ofNullable(Ints.tryParse(value)))
+                .filter(count -> count > 0)
+                .toList();
+    }
+
+    /** Returns the initial value of a field and its samples, which include both ends of a range. */
+    private static Stream<String> values(List<Parameter> parameters, String path, String start) {
+        return Stream.concat(
+                Stream.of(start),
+                parameters.stream()
+                        .filter(parameter -> parameter.path().equals(path))
+                        .flatMap(parameter -> parameter.domain().samples().stream()));
+    }
+}
