@@ -1,7 +1,6 @@
 package dev.lockstep.measure;
 
 import java.util.Arrays;
-import org.HdrHistogram.Histogram;
 
 /**
  * Records the latencies that a benchmark with blocking clients would have measured. Each client samples one operation
@@ -15,7 +14,7 @@ final class BlockingClientLatency {
     /** The id of the operation that each client is waiting for. */
     private final long[] awaited;
 
-    private final Histogram latencies = Histograms.presized();
+    private final LatencySample latencies = new LatencySample();
 
     BlockingClientLatency(int clients) {
         awaited = new long[clients];
@@ -33,7 +32,7 @@ final class BlockingClientLatency {
         if (awaited[client] == operationId) {
             awaited[client] = NONE;
             if (isSuccess) {
-                latencies.recordValue(latencyNanos);
+                latencies.add(latencyNanos);
             }
         }
     }
@@ -44,6 +43,6 @@ final class BlockingClientLatency {
     }
 
     LatencySummary latency() {
-        return LatencySummary.of(latencies);
+        return latencies.summary();
     }
 }

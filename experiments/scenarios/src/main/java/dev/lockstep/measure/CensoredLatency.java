@@ -2,8 +2,6 @@ package dev.lockstep.measure;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * The latency of requests of which some were not served.
@@ -18,22 +16,18 @@ record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds) {
     private static final double STALLED = 2;
 
     /** Summarizes the latencies of the served requests and the waits of the others, in nanoseconds. */
-    static CensoredLatency of(Histogram served, Histogram unserved, Histogram inFlight) {
-        Histogram all = served.copy();
-        all.setAutoResize(true);
-        for (HistogramIterationValue wait : unserved.recordedValues()) {
-            all.recordValueWithCount(
-                    Math.max(wait.getValueIteratedTo(), served.getMaxValue()), wait.getCountAtValueIteratedTo());
-        }
-        LatencySummary decided = LatencySummary.of(all);
-        all.add(inFlight);
-        LatencySummary raised = inFlight.getTotalCount() == 0 || decided.count() == 0
-                ? decided
-                : higher(decided, LatencySummary.of(all));
+    static CensoredLatency of(RecordedLatencies served, RecordedLatencies unserved, RecordedLatencies inFlight) {
+        LatencySample all = new LatencySample();
+        served.forEach(all::add);
+        unserved.forEach((waitNanos, count) -> all.add(Math.max(waitNanos, served.maxNanos()), count));
+        LatencySummary decided = all.summary();
+        inFlight.forEach(all::add);
+        LatencySummary raised =
+                inFlight.count() == 0 || decided.count() == 0 ? decided : higher(decided, all.summary());
 
         SortedSet<String> lowerBounds = new TreeSet<>();
         for (LatencyStatistic statistic : LatencyStatistic.values()) {
-            boolean isUnserved = statistic.highestRank(decided.count()) > served.getTotalCount();
+            boolean isUnserved = statistic.highestRank(decided.count()) > served.count();
             if (isUnserved || statistic.of(raised) > STALLED * statistic.of(decided)) {
                 lowerBounds.add(statistic.metric());
             }

@@ -27,7 +27,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,7 +286,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     /** Returns the latency over all clients. */
     public LatencySummary latency() {
-        return LatencySummary.of(total(Span.WHOLE_RUN));
+        return total(Span.WHOLE_RUN).summary();
     }
 
     /**
@@ -333,17 +332,23 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     }
 
     SortedMap<String, LatencySummary> latencyBy(IntFunction<String> groupOf, Span span) {
-        return ImmutableSortedMap.copyOf(byGroup(groupOf, span, LatencySummary::of), NameOrder.INSTANCE);
+        return ImmutableSortedMap.copyOf(byGroup(groupOf, span, LatencySample::summary), NameOrder.INSTANCE);
     }
 
     /** Returns the cumulative latency distribution over all clients, for plotting. */
     public LatencyDistribution distribution() {
-        return LatencyDistribution.of(total(Span.WHOLE_RUN));
+        return LatencyDistribution.of(total(Span.WHOLE_RUN).histogram());
     }
 
     /** Returns the latency histogram over all clients, which can be stored and merged. */
     public LatencyHistogram histogram() {
-        return LatencyHistogram.of(total(Span.WHOLE_RUN));
+        return LatencyHistogram.of(total(Span.WHOLE_RUN).histogram());
+    }
+
+    /** Returns the serialized form of {@link #histogram}, without building it. */
+    @Internal
+    public String histogramText() {
+        return LatencyHistogram.text(total(Span.WHOLE_RUN).recorded());
     }
 
     /** Returns the latency time series over all clients. */
@@ -357,7 +362,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
      * @param groupOf maps the node id of a client to the name of its group
      */
     public SortedMap<String, LatencyDistribution> distributionBy(IntFunction<String> groupOf) {
-        return ImmutableSortedMap.copyOf(byGroup(groupOf, Span.WHOLE_RUN, LatencyDistribution::of));
+        return ImmutableSortedMap.copyOf(
+                byGroup(groupOf, Span.WHOLE_RUN, group -> LatencyDistribution.of(group.histogram())));
     }
 
     /**
@@ -376,8 +382,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return invocations.upTo((endNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
     }
 
-    Histogram total(Span span) {
-        Histogram total = new Histogram(Histograms.DIGITS);
+    LatencySample total(Span span) {
+        LatencySample total = new LatencySample();
         for (WindowedLatencies ofClient : latencies) {
             ofClient.addTo(total, span);
         }
@@ -385,18 +391,17 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     }
 
     /** Summarizes one group at a time, because each client may be a group of its own. */
-    private <T> Map<String, T> byGroup(IntFunction<String> groupOf, Span span, Function<Histogram, T> summary) {
+    private <T> Map<String, T> byGroup(IntFunction<String> groupOf, Span span, Function<LatencySample, T> summary) {
         Map<String, List<WindowedLatencies>> members = new TreeMap<>();
         for (int client = 0; client < latencies.length; client++) {
             members.computeIfAbsent(groupOf.apply(cluster.replicas() + client), name -> new ArrayList<>())
                     .add(latencies[client]);
         }
         Map<String, T> summaries = new TreeMap<>();
-        Histogram group = new Histogram(Histograms.DIGITS);
         members.forEach((name, clients) -> {
+            LatencySample group = new LatencySample();
             clients.forEach(ofClient -> ofClient.addTo(group, span));
             summaries.put(name, summary.apply(group));
-            group.reset();
         });
         return summaries;
     }

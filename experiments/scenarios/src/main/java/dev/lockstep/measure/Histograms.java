@@ -15,7 +15,7 @@ final class Histograms {
     private static final long USUAL_NANOS = 4_000_000_000L;
 
     /** An empty histogram, used only for its bucket boundaries. */
-    private static final Histogram SCALE = new Histogram(DIGITS);
+    static final Histogram SCALE = new Histogram(DIGITS);
 
     private Histograms() {}
 

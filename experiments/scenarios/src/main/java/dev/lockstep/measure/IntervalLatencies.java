@@ -4,7 +4,6 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,8 +63,8 @@ final class IntervalLatencies {
     }
 
     /** Returns the latencies of all intervals that start at or after {@code timeNanos}. */
-    Histogram from(long timeNanos) {
-        Histogram sum = Histograms.presized();
+    LatencySample from(long timeNanos) {
+        LatencySample sum = new LatencySample();
         for (int index = 0; index < intervals.size(); index++) {
             LatencyCounts interval = intervals.get(index);
             if (interval != null && index * lengthNanos >= timeNanos) {

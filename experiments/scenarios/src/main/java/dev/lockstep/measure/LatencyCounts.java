@@ -66,6 +66,16 @@ final class LatencyCounts {
         recordBuffered(sum);
     }
 
+    void addTo(LatencySample sum) {
+        if (isBufferOnly()) {
+            for (int i = 0; i < size; i++) {
+                sum.add(buffer[i]);
+            }
+        } else {
+            addTo(sum.histogram());
+        }
+    }
+
     void addTo(LatencyCounts sum) {
         if (isBufferOnly()) {
             for (int i = 0; i < size; i++) {

@@ -5,7 +5,6 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import dev.lockstep.data.InvalidInputException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
@@ -66,12 +65,14 @@ public final class LatencyHistogram {
 
     /** Returns the serialized form, which {@link #parse} accepts. Equal histograms have equal serialized forms. */
     public String text() {
-        // The encoding includes the capacity, which depends on the resize history, so copy to a canonical size.
+        // a parsed histogram may have another precision
         Histogram fitting = new Histogram(Math.max(2, nanos.getMaxValue()), DIGITS);
         fitting.add(nanos);
-        ByteBuffer bytes = ByteBuffer.allocate(fitting.getNeededByteBufferCapacity());
-        fitting.encodeIntoByteBuffer(bytes);
-        byte[] deflated = ZlibWriter.deflate(Arrays.copyOf(bytes.array(), bytes.position()));
+        return text(new RecordedLatencies(fitting));
+    }
+
+    static String text(RecordedLatencies latencies) {
+        byte[] deflated = ZlibWriter.deflate(HistogramEncoder.encode(latencies));
         ByteBuffer all = ByteBuffer.allocate(HEAD_BYTES + deflated.length);
         all.putInt(COMPRESSED).putInt(deflated.length).put(deflated);
         return Base64.getEncoder().encodeToString(all.array());

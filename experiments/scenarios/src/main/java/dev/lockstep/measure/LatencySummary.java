@@ -43,16 +43,19 @@ public record LatencySummary(
 
     /** Summarizes a histogram of nanoseconds. All values are 0 if it is empty. */
     static LatencySummary of(Histogram nanos) {
-        if (nanos.getTotalCount() == 0) {
+        return of(new RecordedLatencies(nanos));
+    }
+
+    static LatencySummary of(RecordedLatencies recorded) {
+        if (recorded.count() == 0) {
             return new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         }
-        RecordedLatencies recorded = new RecordedLatencies(nanos);
         double mean = recorded.meanOf(latency -> latency);
         return new LatencySummary(
-                nanos.getTotalCount(),
+                recorded.count(),
                 mean / NANOS_PER_MILLI,
                 Math.sqrt(recorded.meanOf(latency -> (latency - mean) * (latency - mean))) / NANOS_PER_MILLI,
-                nanos.getMinValue() / NANOS_PER_MILLI,
+                recorded.minNanos() / NANOS_PER_MILLI,
                 percentile(recorded, 50),
                 percentile(recorded, 75),
                 percentile(recorded, 90),
@@ -60,16 +63,13 @@ public record LatencySummary(
                 percentile(recorded, 99),
                 percentile(recorded, 99.9),
                 percentile(recorded, 99.99),
-                nanos.getMaxValue() / NANOS_PER_MILLI,
-                outliers(nanos, recorded.percentileNanos(50)));
+                recorded.maxNanos() / NANOS_PER_MILLI,
+                outliers(recorded));
     }
 
-    private static double outliers(Histogram nanos, long medianNanos) {
-        long limit = (long) (OUTLIER_MEDIANS * medianNanos);
-        return limit >= nanos.getMaxValue()
-                ? 0
-                : nanos.getCountBetweenValues(nanos.nextNonEquivalentValue(limit), nanos.getMaxValue())
-                        / (double) nanos.getTotalCount();
+    private static double outliers(RecordedLatencies recorded) {
+        long limit = (long) (OUTLIER_MEDIANS * recorded.percentileNanos(50));
+        return recorded.countAbove(limit) / (double) recorded.count();
     }
 
     private static double percentile(RecordedLatencies recorded, double percent) {

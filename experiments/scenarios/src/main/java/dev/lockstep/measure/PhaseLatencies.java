@@ -5,14 +5,13 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /** Accumulates the time that operations spend in each protocol phase. */
 final class PhaseLatencies {
 
     private final List<String> names;
-    private final List<Histogram> phases = new ArrayList<>();
+    private final List<LatencySample> phases = new ArrayList<>();
     private final double[] sumNanos;
     private long operations;
 
@@ -26,7 +25,7 @@ final class PhaseLatencies {
     PhaseLatencies(List<String> names) {
         this.names = List.copyOf(names);
         this.sumNanos = new double[names.size()];
-        names.forEach(name -> phases.add(Histograms.presized()));
+        names.forEach(name -> phases.add(new LatencySample()));
     }
 
     /**
@@ -44,7 +43,7 @@ final class PhaseLatencies {
             isOfWindow = true;
             operations = 0;
             Arrays.fill(sumNanos, 0);
-            phases.forEach(Histogram::reset);
+            phases.replaceAll(earlier -> new LatencySample());
         }
         boolean isSummed = isInWindow == isOfWindow;
         operations += isSummed ? 1 : 0;
@@ -54,7 +53,7 @@ final class PhaseLatencies {
             long until = Math.max(from, phase < endsNanos.length ? endsNanos[phase] : endNanos);
             if (isSummed) {
                 sumNanos[phase] += until - from;
-                phases.get(phase).recordValue(until - from);
+                phases.get(phase).add(until - from);
             }
             if (until - from > lastLongestNanos) {
                 lastLongest = phase;
@@ -83,15 +82,15 @@ final class PhaseLatencies {
             total += sum;
         }
         for (int phase = 0; phase < sumNanos.length && operations > 0; phase++) {
-            Histogram nanos = phases.get(phase);
+            RecordedLatencies nanos = phases.get(phase).recorded();
             summary.add(new PhaseLatency(
                     names.get(phase),
                     operations,
                     sumNanos[phase] / operations / NANOS_PER_MILLI,
                     total == 0 ? 0 : sumNanos[phase] / total,
-                    nanos.getValueAtPercentile(50) / NANOS_PER_MILLI,
-                    nanos.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                    nanos.getMaxValue() / NANOS_PER_MILLI));
+                    nanos.percentileNanos(50) / NANOS_PER_MILLI,
+                    nanos.percentileNanos(99) / NANOS_PER_MILLI,
+                    nanos.maxNanos() / NANOS_PER_MILLI));
         }
         return summary;
     }

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +42,8 @@ final class ReadPathLatencies {
     }
 
     private static LatencySummary sum(Collection<WindowedLatencies> paths, Span span) {
-        Histogram all = Histograms.presized();
+        LatencySample all = new LatencySample();
         paths.forEach(path -> path.addTo(all, span));
-        return LatencySummary.of(all);
+        return all.summary();
     }
 }

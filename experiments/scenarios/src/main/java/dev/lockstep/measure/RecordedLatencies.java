@@ -9,17 +9,41 @@ import org.HdrHistogram.Histogram;
  * scans about 20,000 mostly empty buckets for each of them.
  */
 final class RecordedLatencies {
-    private final Histogram histogram;
-    private long[] nanos = new long[256];
+    /** Used only for its bucket boundaries. */
+    private final Histogram scale;
+
+    /** The lowest latency of each bucket. */
+    private long[] nanos;
 
     /** The cumulative count up to and including each latency. */
-    private long[] ranks = new long[nanos.length];
+    private long[] ranks;
 
     private int size;
 
-    /** Extracts the buckets of a non-empty histogram. */
+    interface BucketConsumer {
+        void accept(long highestNanos, long count);
+    }
+
+    private RecordedLatencies(Histogram scale, int capacity) {
+        this.scale = scale;
+        nanos = new long[capacity];
+        ranks = new long[capacity];
+    }
+
+    /** Groups the first {@code count} latencies into the buckets that a histogram would have. */
+    RecordedLatencies(long[] sortedNanos, int count) {
+        this(Histograms.SCALE, count);
+        for (int i = 0; i < count; i++) {
+            long lowest = scale.lowestEquivalentValue(sortedNanos[i]);
+            if (size == 0 || nanos[size - 1] != lowest) {
+                nanos[size++] = lowest;
+            }
+            ranks[size - 1] = i + 1L;
+        }
+    }
+
     RecordedLatencies(Histogram histogram) {
-        this.histogram = histogram;
+        this(histogram, 256);
         long rank = 0;
         long latency = histogram.getMinValue();
         while (rank < histogram.getTotalCount()) {
@@ -36,21 +60,53 @@ final class RecordedLatencies {
         }
     }
 
+    long count() {
+        return countBefore(size);
+    }
+
+    int buckets() {
+        return size;
+    }
+
+    long minNanos() {
+        return size == 0 ? 0 : nanos[0];
+    }
+
+    long maxNanos() {
+        return size == 0 ? 0 : scale.highestEquivalentValue(nanos[size - 1]);
+    }
+
+    /** Returns the number of latencies in higher buckets than that of {@code limitNanos}. */
+    long countAbove(long limitNanos) {
+        int found = Arrays.binarySearch(nanos, 0, size, limitNanos);
+        return count() - countBefore(found < 0 ? -found - 1 : found + 1);
+    }
+
+    /** Visits the buckets in ascending order. */
+    void forEach(BucketConsumer consumer) {
+        for (int i = 0; i < size; i++) {
+            consumer.accept(scale.highestEquivalentValue(nanos[i]), ranks[i] - countBefore(i));
+        }
+    }
+
     /** Returns the mean of a function of the latencies. */
     double meanOf(DoubleUnaryOperator term) {
         double sum = 0;
         for (int i = 0; i < size; i++) {
-            sum += term.applyAsDouble((double) histogram.medianEquivalentValue(nanos[i]))
-                    * (ranks[i] - (i == 0 ? 0 : ranks[i - 1]));
+            sum += term.applyAsDouble((double) scale.medianEquivalentValue(nanos[i])) * (ranks[i] - countBefore(i));
         }
-        return sum / histogram.getTotalCount();
+        return sum / count();
     }
 
-    /** Equivalent to {@link Histogram#getValueAtPercentile}, for a positive percentile. */
+    /** Equivalent to {@link Histogram#getValueAtPercentile}, for a positive percentile and count. */
     long percentileNanos(double percent) {
-        long rank = (long) Math.ceil(Math.nextDown(percent) * histogram.getTotalCount() / 100);
+        long rank = (long) Math.ceil(Math.nextDown(percent) * count() / 100);
         int found = Arrays.binarySearch(ranks, 0, size, rank);
-        return histogram.highestEquivalentValue(nanos[found < 0 ? -found - 1 : found]);
+        return scale.highestEquivalentValue(nanos[found < 0 ? -found - 1 : found]);
+    }
+
+    private long countBefore(int bucket) {
+        return bucket == 0 ? 0 : ranks[bucket - 1];
     }
 
     private void add(long latencyNanos, long rank) {

@@ -4,7 +4,6 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.statistics.SteadyState;
-import org.HdrHistogram.Histogram;
 
 /**
  * Steady-state latency: that of the operations that succeeded after the warm-up detected by MSER-5, with a batch-means
@@ -33,8 +32,8 @@ public record SteadyLatency(
     static final double CONFIDENCE = 0.95;
 
     static SteadyLatency of(SteadyState nanos, IntervalLatencies intervals) {
-        Histogram steady = intervals.from(nanos.warmUpEndNanos());
-        if (steady.getTotalCount() == 0) {
+        LatencySample steady = intervals.from(nanos.warmUpEndNanos());
+        if (steady.count() == 0) {
             // the run was stopped within the interval in which the warm-up ended
             steady = intervals.from(intervals.intervalStartNanos(nanos.warmUpEndNanos()));
         }
@@ -45,6 +44,6 @@ public record SteadyLatency(
                 nanos.halfWidth() / NANOS_PER_MILLI,
                 nanos.batches(),
                 nanos.isSettled(),
-                LatencySummary.of(steady));
+                steady.summary());
     }
 }

@@ -6,8 +6,6 @@ import dev.lockstep.measure.WindowedLatencies.Span;
 import dev.lockstep.node.Internal;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /** Counts the requests of the measurement window, and those of the whole run in case the window stays empty. */
 @Internal
@@ -129,15 +127,15 @@ public final class WindowMeasure implements OperationTracker.Listener {
         long fromNanos = span == Span.WINDOW
                 ? bounds.openingNanos()
                 : Math.min(endNanos, bounds.load().startNanos());
-        Histogram unserved =
+        LatencySample unserved =
                 waits(tally.unsuccessfulStarts, endNanos - bounds.load().startNanos());
-        Histogram inFlight = new Histogram(Histograms.DIGITS);
+        LatencySample inFlight = new LatencySample();
         addPending(span, endNanos, unserved, inFlight);
-        long overdue = unserved.getTotalCount() - tally.failed - tally.abandoned;
-        long pending = overdue + inFlight.getTotalCount();
+        long overdue = unserved.count() - tally.failed - tally.abandoned;
+        long pending = overdue + inFlight.count();
         long loadNanos = bounds.load().nanosBetween(fromNanos, endNanos);
-        Histogram served = source.total(span);
-        CensoredLatency latency = CensoredLatency.of(served, unserved, inFlight);
+        RecordedLatencies served = source.total(span).recorded();
+        CensoredLatency latency = CensoredLatency.of(served, unserved.recorded(), inFlight.recorded());
         WindowRequests requests = new WindowRequests(
                 new OperationCounts(
                         tally.succeeded + tally.failed + tally.abandoned + pending,
@@ -152,7 +150,7 @@ public final class WindowMeasure implements OperationTracker.Listener {
                                 * NANOS_PER_SECOND
                                 / loadNanos,
                 latency.summary(),
-                LatencyHistogram.of(served).text(),
+                LatencyHistogram.text(served),
                 source.latencyBy(groupOf, span),
                 source.kinds(span),
                 span == Span.WINDOW && endNanos >= bounds.load().endNanos() ? secondHalfShortfall : null);
@@ -164,19 +162,16 @@ public final class WindowMeasure implements OperationTracker.Listener {
                 latency.lowerBounds());
     }
 
-    private static Histogram waits(LatencyCounts starts, long endNanos) {
-        Histogram byStart = new Histogram(Histograms.DIGITS);
+    private static LatencySample waits(LatencyCounts starts, long endNanos) {
+        LatencySample byStart = new LatencySample();
         starts.addTo(byStart);
-        Histogram waits = new Histogram(Histograms.DIGITS);
-        for (HistogramIterationValue start : byStart.recordedValues()) {
-            waits.recordValueWithCount(
-                    Math.max(0, endNanos - start.getValueIteratedTo()), start.getCountAtValueIteratedTo());
-        }
+        LatencySample waits = new LatencySample();
+        byStart.recorded().forEach((startNanos, count) -> waits.add(Math.max(0, endNanos - startNanos), count));
         return waits;
     }
 
     /** The start-up does not excuse a request that never gets a response, so an earlier one counts if it is overdue in the window. */
-    private void addPending(Span span, long endNanos, Histogram unserved, Histogram inFlight) {
+    private void addPending(Span span, long endNanos, LatencySample unserved, LatencySample inFlight) {
         long fromNanos = span == Span.WINDOW ? bounds.openingNanos() : source.fromNanos();
         source.tracker().forEachPending(operation -> {
             long startNanos = operation.startNanos;
@@ -185,9 +180,9 @@ public final class WindowMeasure implements OperationTracker.Listener {
             }
             long untilNanos = crashes.awaitedUntilNanos(operation, endNanos);
             if (!deadline.isMet(Math.max(startNanos, fromNanos), untilNanos)) {
-                unserved.recordValue(endNanos - startNanos);
+                unserved.add(endNanos - startNanos);
             } else if (startNanos >= fromNanos) {
-                inFlight.recordValue(Math.max(0, untilNanos - startNanos));
+                inFlight.add(Math.max(0, untilNanos - startNanos));
             }
         });
     }

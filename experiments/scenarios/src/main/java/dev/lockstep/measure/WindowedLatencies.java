@@ -1,7 +1,5 @@
 package dev.lockstep.measure;
 
-import org.HdrHistogram.Histogram;
-
 /** Latencies that can be summed for the measurement window or for the whole run. Each is recorded only once. */
 final class WindowedLatencies {
     private final LatencyCounts inside;
@@ -16,7 +14,7 @@ final class WindowedLatencies {
         (isInWindow ? inside : outside).add(latencyNanos);
     }
 
-    void addTo(Histogram sum, Span span) {
+    void addTo(LatencySample sum, Span span) {
         inside.addTo(sum);
         if (span == Span.WHOLE_RUN) {
             outside.addTo(sum);

@@ -15,10 +15,10 @@ class IntervalLatenciesTest {
         latencies.record(0, 900);
         latencies.record(SECOND, 100);
         latencies.record(2 * SECOND, 200);
-        assertThat(latencies.from(0).getTotalCount()).isEqualTo(3);
-        assertThat(latencies.from(SECOND).getTotalCount()).isEqualTo(2);
-        assertThat(latencies.from(SECOND).getMaxValue()).isEqualTo(200);
-        assertThat(latencies.from(3 * SECOND).getTotalCount()).isZero();
+        assertThat(latencies.from(0).count()).isEqualTo(3);
+        assertThat(latencies.from(SECOND).count()).isEqualTo(2);
+        assertThat(latencies.from(SECOND).recorded().maxNanos()).isEqualTo(200);
+        assertThat(latencies.from(3 * SECOND).count()).isZero();
     }
 
     @Test
@@ -29,11 +29,11 @@ class IntervalLatenciesTest {
         }
         // an outlier of long ago
         latencies.record(3 * SECOND, 2_000);
-        assertThat(latencies.from(0).getTotalCount()).isEqualTo(1_001);
-        assertThat(latencies.from(0).getMaxValue()).isEqualTo(2_000);
+        assertThat(latencies.from(0).count()).isEqualTo(1_001);
+        assertThat(latencies.from(0).recorded().maxNanos()).isEqualTo(2_000);
         // intervals are 25.6 s long by now
-        assertThat(latencies.from(500 * SECOND).getTotalCount()).isBetween(474L, 500L);
-        assertThat(latencies.from(500 * SECOND).getMaxValue()).isEqualTo(100);
+        assertThat(latencies.from(500 * SECOND).count()).isBetween(474L, 500L);
+        assertThat(latencies.from(500 * SECOND).recorded().maxNanos()).isEqualTo(100);
     }
 
     @Test
@@ -47,7 +47,8 @@ class IntervalLatenciesTest {
             mixed.record(other / 200 * SECOND, latency(other));
         }
         assertThat(mixed.overTime()).isEqualTo(inOrder.overTime());
-        assertThat(mixed.from(3 * SECOND)).isEqualTo(inOrder.from(3 * SECOND));
+        assertThat(mixed.from(3 * SECOND).histogram())
+                .isEqualTo(inOrder.from(3 * SECOND).histogram());
     }
 
     @Test
@@ -59,7 +60,7 @@ class IntervalLatenciesTest {
             latencies.record(i % 1_000 < 300 ? 0 : SECOND + i * 100_000L, latency(i));
             all.recordValue(latency(i));
         }
-        assertThat(latencies.from(0)).isEqualTo(all);
+        assertThat(latencies.from(0).histogram()).isEqualTo(all);
         assertThat(latencies.overTime().intervals().get(0).succeeded()).isEqualTo(3_000);
     }
 

@@ -137,7 +137,7 @@ public final class ResultCollector {
         result.decisions = measurements.decisions();
         result.errors = clients.errors();
         result.latency = clients.latency();
-        result.latencyHistogram = clients.histogram().text();
+        result.latencyHistogram = clients.histogramText();
         result.latencyAskedOneByOne = scenario.workload().isOpen() ? clients.latencyAskedOneByOne() : null;
         result.latencyByGroup = clients.latencyBy(scenario::groupOf);
         result.steadyLatency = clients.steadyLatency();
@@ -278,7 +278,7 @@ public final class ResultCollector {
                 host.lateness(),
                 usage.heap(),
                 usage.samples(),
-                clients.histogram().text(),
+                clients.histogramText(),
                 clients.latencyOverTime(),
                 hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null,
                 explained.checks(),
