@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 @Internal
 public final class Audiences {
     private final List<Observer> observers;
+    /** The interests of each observer, read at the first event. */
+    private final List<Class<?>[]> interests = new ArrayList<>();
+
     private final List<Audience> all = new ArrayList<>();
     private final ClassTable<Audience> byClass = new ClassTable<>(this::interestedIn);
 
@@ -31,7 +34,9 @@ public final class Audiences {
         private Audience(Class<?> kind, List<Observer> members, Predicate<Observer> isDeferrable) {
             this.kind = kind;
             this.all = members.toArray(new Observer[0]);
-            this.immediate = members.stream().filter(isDeferrable.negate()).toArray(Observer[]::new);
+            List<Observer> undeferred = new ArrayList<>(members);
+            undeferred.removeIf(isDeferrable);
+            this.immediate = undeferred.toArray(new Observer[0]);
         }
     }
 
@@ -78,8 +83,12 @@ public final class Audiences {
 
     private Audience interestedIn(Class<?> kind) {
         List<Observer> interested = new ArrayList<>();
-        for (Observer observer : observers) {
-            for (Class<?> wanted : observer.interests()) {
+        for (int i = 0; i < observers.size(); i++) {
+            Observer observer = observers.get(i);
+            if (i == interests.size()) {
+                interests.add(observer.interests().toArray(new Class<?>[0]));
+            }
+            for (Class<?> wanted : interests.get(i)) {
                 if (wanted.isAssignableFrom(kind)) {
                     interested.add(observer);
                     break;

@@ -2,6 +2,7 @@ package dev.lockstep.hosting;
 
 import dev.lockstep.node.Internal;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,11 @@ public final class DelegatedCpu {
     private static final ThreadLocal<long[]> NANOS = ThreadLocal.withInitial(() -> new long[1]);
 
     private DelegatedCpu() {}
+
+    /** Looks the bean up once, on first use, because each lookup searches all platform beans. */
+    private static final class Threads {
+        static final ThreadMXBean BEAN = ManagementFactory.getThreadMXBean();
+    }
 
     /** A thread that works on behalf of another, and runs only while that thread waits for it. */
     public interface Delegate {
@@ -34,7 +40,7 @@ public final class DelegatedCpu {
 
     /** Returns the CPU time of the current thread plus the time attributed to it, in nanoseconds. */
     public static long includingOwnNanos() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + nanos();
+        return Threads.BEAN.getCurrentThreadCpuTime() + nanos();
     }
 
     /** Returns the CPU time attributed to the current thread, in nanoseconds. */

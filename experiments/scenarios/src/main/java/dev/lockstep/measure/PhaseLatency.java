@@ -32,10 +32,13 @@ public record PhaseLatency(
 
     private static String metricPrefix(String phase) {
         StringBuilder name = new StringBuilder("phase");
-        for (String word : phase.replace("'", "").split("[^A-Za-z0-9]+")) {
-            if (!word.isEmpty()) {
-                name.append(Character.toUpperCase(word.charAt(0))).append(word, 1, word.length());
+        boolean isInWord = false;
+        for (char character : phase.replace("'", "").toCharArray()) {
+            boolean isAlphanumeric = character <= 'z' && Character.isLetterOrDigit(character);
+            if (isAlphanumeric) {
+                name.append(isInWord ? character : Character.toUpperCase(character));
             }
+            isInWord = isAlphanumeric;
         }
         return name.toString();
     }

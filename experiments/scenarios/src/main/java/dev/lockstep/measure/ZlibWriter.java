@@ -1,8 +1,8 @@
 package dev.lockstep.measure;
 
+import com.google.common.primitives.Ints;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
@@ -104,14 +104,19 @@ final class ZlibWriter {
      * written most significant bit first.
      */
     private static int[] codes(int[] lengths) {
+        int[] counts = new int[MAX_CODE_LENGTH + 1];
+        for (int length : lengths) {
+            counts[length]++;
+        }
+        int[] next = new int[MAX_CODE_LENGTH + 1];
+        for (int length = 1; length < MAX_CODE_LENGTH; length++) {
+            next[length + 1] = (next[length] + counts[length]) << 1;
+        }
         int[] codes = new int[lengths.length];
-        int next = 0;
-        for (int length = 1; length <= MAX_CODE_LENGTH; length++) {
-            next <<= 1;
-            for (int symbol = 0; symbol < lengths.length; symbol++) {
-                if (lengths[symbol] == length) {
-                    codes[symbol] = Integer.reverse(next++) >>> (Integer.SIZE - length);
-                }
+        for (int symbol = 0; symbol < lengths.length; symbol++) {
+            int length = lengths[symbol];
+            if (length > 0) {
+                codes[symbol] = Integer.reverse(next[length]++) >>> (Integer.SIZE - length);
             }
         }
         return codes;
@@ -123,8 +128,7 @@ final class ZlibWriter {
      */
     private static int[] lengths(long[] counts) {
         int[] lengths = new int[counts.length];
-        PriorityQueue<Tree> trees =
-                new PriorityQueue<>(Comparator.comparingLong(Tree::count).thenComparingInt(Tree::number));
+        PriorityQueue<Tree> trees = new PriorityQueue<>();
         for (int symbol = 0; symbol < counts.length; symbol++) {
             if (counts[symbol] > 0) {
                 trees.add(new Tree(counts[symbol], symbol, null, null));
@@ -140,7 +144,7 @@ final class ZlibWriter {
             trees.add(new Tree(rarest.count + second.count, number, rarest, second));
         }
         trees.remove().measure(0, lengths);
-        if (Arrays.stream(lengths).max().orElse(0) > MAX_CODE_LENGTH) {
+        if (Ints.max(lengths) > MAX_CODE_LENGTH) {
             return lengths(Arrays.stream(counts).map(count -> (count + 1) / 2).toArray());
         }
         return lengths;
@@ -151,7 +155,12 @@ final class ZlibWriter {
             long count,
             int number,
             @Nullable Tree left,
-            @Nullable Tree right) {
+            @Nullable Tree right) implements Comparable<Tree> {
+
+        @Override
+        public int compareTo(Tree other) {
+            return count == other.count ? Integer.compare(number, other.number) : Long.compare(count, other.count);
+        }
 
         void measure(int depth, int[] lengths) {
             if (left == null || right == null) {

@@ -15,6 +15,8 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The protocols on the class path, found through {@link ServiceLoader}. */
@@ -24,13 +26,45 @@ public final class Protocols {
      * A cache, because scanning the class path takes longer than building a scenario. The values are soft because
      * providers refer to their class loader.
      */
-    @SuppressWarnings("rawtypes")
-    private static final Map<ClassLoader, List<ServiceLoader.Provider<Protocol>>> PROVIDERS = CacheBuilder.newBuilder()
+    private static final Map<ClassLoader, Providers> PROVIDERS = CacheBuilder.newBuilder()
             .weakKeys()
             .softValues()
             .maximumSize(8)
-            .<ClassLoader, List<ServiceLoader.Provider<Protocol>>>build()
+            .<ClassLoader, Providers>build()
             .asMap();
+
+    /**
+     * The providers of one class loader.
+     *
+     * @param byName those that {@link #named} has found. A run asks dozens of times, and a search instantiates all protocols
+     */
+    @SuppressWarnings("rawtypes")
+    private record Providers(
+            List<ServiceLoader.Provider<Protocol>> all, Map<String, ServiceLoader.Provider<Protocol>> byName) {
+
+        List<Protocol<?>> protocols() {
+            return Protocols.byName(Lists.transform(all, ServiceLoader.Provider::get));
+        }
+
+        Protocol<?> named(String name) {
+            var known = byName.get(name);
+            if (known != null) {
+                return known.get();
+            }
+            for (Protocol<?> protocol : protocols()) {
+                if (Suggestions.isSameName(protocol.name(), name)) {
+                    var ofClass = all.stream()
+                            .filter(provider -> provider.type().isInstance(protocol))
+                            .toList();
+                    if (ofClass.size() == 1 && protocol.name().equals(name)) {
+                        byName.put(name, ofClass.get(0));
+                    }
+                    return protocol;
+                }
+            }
+            throw new IllegalArgumentException("protocol=" + name + " must be one of: " + names());
+        }
+    }
 
     private Protocols() {}
 
@@ -41,15 +75,20 @@ public final class Protocols {
      *     have the same name
      */
     public static List<Protocol<?>> all() {
+        return load(Providers::protocols);
+    }
+
+    private static <T> T load(Function<Providers, T> query) {
         try {
             ClassLoader loader = Objects.requireNonNullElse(
                     Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
             var providers = PROVIDERS.get(loader);
             if (providers == null) {
-                providers = ServiceLoader.load(Protocol.class, loader).stream().toList();
+                providers = new Providers(
+                        ServiceLoader.load(Protocol.class, loader).stream().toList(), new ConcurrentHashMap<>());
                 PROVIDERS.put(loader, providers);
             }
-            return byName(Lists.transform(providers, ServiceLoader.Provider::get));
+            return query.apply(providers);
         } catch (ServiceConfigurationError e) {
             throw new InvalidInputException(
                     "META-INF/services/" + Protocol.class.getName() + " must name public classes that implement it and"
@@ -94,13 +133,7 @@ public final class Protocols {
      * @throws IllegalArgumentException if there is none
      */
     public static Protocol<?> named(String name) {
-        List<Protocol<?>> all = all();
-        for (Protocol<?> protocol : all) {
-            if (Suggestions.isSameName(protocol.name(), name)) {
-                return protocol;
-            }
-        }
-        throw new IllegalArgumentException("protocol=" + name + " must be one of: " + names());
+        return load(providers -> providers.named(name));
     }
 
     /** Returns the names of all protocols, separated by commas. */

@@ -1,6 +1,5 @@
 package dev.lockstep.statistics;
 
-import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
@@ -55,7 +54,7 @@ final class SkewedSample {
      * @param degreesOfFreedom its degrees of freedom
      */
     double halfWidth(double error, int degreesOfFreedom, double confidence) {
-        double quantile = new TDistribution(degreesOfFreedom).inverseCumulativeProbability((1 + confidence) / 2);
+        double quantile = StudentQuantiles.of(degreesOfFreedom, (1 + confidence) / 2);
         double side = Math.max(adjustedQuantile(quantile), -adjustedQuantile(-quantile));
         return side * error * Math.sqrt(inflation());
     }

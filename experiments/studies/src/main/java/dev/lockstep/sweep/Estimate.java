@@ -1,13 +1,10 @@
 package dev.lockstep.sweep;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.statistics.StudentQuantiles;
 import java.util.function.DoubleFunction;
-import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.StatisticalSummary;
 import org.jspecify.annotations.Nullable;
 
@@ -66,15 +63,6 @@ public record Estimate(
 
     private static final double UPPER_QUANTILE = 0.975;
 
-    /**
-     * Quantiles of the t distribution by sample size. Each needs a numerical search, and a sweep requests the same
-     * quantile for every metric of every cell.
-     */
-    private static final LoadingCache<Long, Double> QUANTILES = CacheBuilder.newBuilder()
-            .maximumSize(1_000)
-            .build(CacheLoader.from(
-                    runs -> new TDistribution(runs - 1.0).inverseCumulativeProbability(UPPER_QUANTILE)));
-
     @Internal
     public Estimate {}
 
@@ -125,7 +113,7 @@ public record Estimate(
             return new Estimate(1, sample.getMean(), null, null);
         }
         double deviation = sample.getStandardDeviation();
-        double quantile = QUANTILES.getUnchecked(runs);
+        double quantile = StudentQuantiles.of(runs - 1, UPPER_QUANTILE);
         return new Estimate(runs, sample.getMean(), deviation, quantile * deviation / Math.sqrt(runs));
     }
 

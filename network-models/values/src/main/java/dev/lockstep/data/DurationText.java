@@ -177,11 +177,13 @@ public final class DurationText {
         }
     }
 
+    /** Divides exactly by a power of ten. */
     private static String decimal(long amount, long unit) {
-        return BigDecimal.valueOf(amount)
-                .divide(BigDecimal.valueOf(unit))
-                .stripTrailingZeros()
-                .toPlainString();
+        StringBuilder text = new StringBuilder().append(amount / unit).append(amount % unit == 0 ? "" : ".");
+        for (long rest = amount % unit; rest > 0; rest = 10 * rest % unit) {
+            text.append(10 * rest / unit);
+        }
+        return text.toString();
     }
 
     private static IllegalArgumentException invalid(String text, String rule) {

@@ -42,10 +42,18 @@ public final class NameOrder implements Comparator<String> {
 
     /** Compares digit strings of any length numerically, ignoring leading zeros. */
     private static int compareNumbers(String one, String other) {
-        String first = one.replaceFirst("^0+", "");
-        String second = other.replaceFirst("^0+", "");
+        String first = withoutLeadingZeros(one);
+        String second = withoutLeadingZeros(other);
         int longer = Integer.compare(first.length(), second.length());
         return longer == 0 ? first.compareTo(second) : longer;
+    }
+
+    private static String withoutLeadingZeros(String digits) {
+        int from = 0;
+        while (from < digits.length() && digits.charAt(from) == '0') {
+            from++;
+        }
+        return digits.substring(from);
     }
 
     private static int endOfNumber(String text, int from) {

@@ -332,9 +332,9 @@ public final class ResultCollector {
     /** Returns the end of the workload or of the run, whichever is earlier. */
     private long untilNanos() {
         Duration stop = scenario.workload().stop();
-        long lastNanos = scenario.deployment().finalPhase().isZero()
-                ? endNanos
-                : Math.min(endNanos, scenario.duration().toNanos());
+        long durationNanos = scenario.duration().toNanos();
+        long lastNanos =
+                endNanos <= durationNanos || scenario.deployment().finalPhase().isZero() ? endNanos : durationNanos;
         return stop == null ? lastNanos : Math.min(lastNanos, stop.toNanos());
     }
 

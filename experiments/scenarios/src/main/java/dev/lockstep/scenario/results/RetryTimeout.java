@@ -3,6 +3,7 @@ package dev.lockstep.scenario.results;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.MapMaker;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -15,6 +16,7 @@ import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,16 @@ import org.jspecify.annotations.Nullable;
  */
 record RetryTimeout(
         String option, Duration timeout, @Nullable Duration suspicion) {
-    /** Finds the timeout among the protocol's tunables, under its usual name, or in its kit. */
+    /** The runs of a sweep share their scenario, and the search serializes its options. */
+    private static final Map<Scenario, Optional<RetryTimeout>> FOUND =
+            new MapMaker().weakKeys().makeMap();
+
     static Optional<RetryTimeout> of(Scenario scenario) {
+        return FOUND.computeIfAbsent(scenario, RetryTimeout::find);
+    }
+
+    /** Finds the timeout among the protocol's tunables, under its usual name, or in its kit. */
+    private static Optional<RetryTimeout> find(Scenario scenario) {
         Protocol<?> protocol = Protocols.named(scenario.protocol());
         JsonNode options = LockstepMapper.json().toTree(scenario.options());
         // heartbeats say nothing about a Byzantine leader, so its backups time the requests that clients send them
