@@ -40,6 +40,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,8 @@ public final class Lockstep {
     static final int WIDTH = 100;
 
     private static final List<String> DESCRIBE_OTHER_COMMANDS = List.of("help", "completion");
+    private static final List<String> VERSION_OPTIONS = List.of("--version", "-V");
+    private static final List<String> HELP_OPTIONS = List.of("--help", "-h");
 
     @Mixin
     private final AddedProtocols added = new AddedProtocols();
@@ -95,7 +98,9 @@ public final class Lockstep {
         OutputStream shown = isColored ? new VerdictColors(stdout) : stdout;
         PrintStream out = new PrintStream(shown, false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler(new Terminal(out, err)));
+        if (!isOnly(args, VERSION_OPTIONS)) {
+            Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler(new Terminal(out, err)));
+        }
         Terminal terminal = new Terminal(ConsoleText.forLocale(out), ConsoleText.forLocale(err), isInteractive);
         System.exit(StandardOutput.finish(execute(args, terminal), terminal, stdout::failure));
     }
@@ -119,22 +124,39 @@ public final class Lockstep {
 
     /** Runs a command, as one run of {@code --watch} unless {@code watched} is null. */
     static int execute(String[] args, Terminal terminal, @Nullable WatchedRun watched) {
+        if (isOnly(args, VERSION_OPTIONS)) {
+            terminal.out().println(new Version().getVersion()[0]);
+            return ExitCode.HELD;
+        }
+        if (args.length == 0 || isOnly(args, HELP_OPTIONS)) {
+            rootParser(new Lockstep(), groups(terminal), List.of()).usage(terminal.out());
+            return args.length == 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
+        }
         try {
             Libraries.CORE.require();
         } catch (OutdatedLibraryException e) {
             return Failures.defect(e, terminal);
         }
-        CommandLine commandLine = commandLine(terminal, args.length == 0 ? "" : args[0], watched);
-        if (args.length == 0) {
-            commandLine.usage(terminal.out());
-            return ExitCode.BAD_INPUT;
-        }
+        CommandLine commandLine = commandLine(terminal, firstAfterProtocols(args), watched);
         try {
             return commandLine.execute(args);
         } catch (Error e) {
             // picocli handles only exceptions, not errors such as a protocol's stack overflow or an exhausted heap
             return Failures.defect(e, terminal);
         }
+    }
+
+    private static boolean isOnly(String[] args, List<String> options) {
+        return args.length == 1 && options.contains(args[0]);
+    }
+
+    /** Returns the first argument after any {@code --with PATH}, or an empty string. */
+    private static String firstAfterProtocols(String[] args) {
+        int index = 0;
+        while (index < args.length && (args[index].equals("--with") || args[index].startsWith("--with="))) {
+            index += args[index].equals("--with") ? 2 : 1;
+        }
+        return index < args.length ? args[index] : "";
     }
 
     /** A command and its line in {@code --help}. */
@@ -282,6 +304,27 @@ public final class Lockstep {
         return text.toString();
     }
 
+    private static List<Group> groups(Terminal terminal) {
+        return List.of(
+                new Group("Run a scenario", runCommands(terminal)),
+                new Group("Measure performance", studyCommands(terminal)),
+                new Group("Find and debug failures", failureCommands(terminal)),
+                new Group("Browse results", historyCommands(terminal)),
+                new Group("Set up and look up", referenceCommands(terminal)));
+    }
+
+    /** Returns a parser for {@code entries}, whose help lists all commands of {@code groups}. */
+    private static CommandLine rootParser(Lockstep lockstep, List<Group> groups, Collection<Entry> entries) {
+        CommandLine root = new CommandLine(lockstep);
+        entries.forEach(entry -> root.addSubcommand(entry.parser().get()));
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> overview(groups));
+        return root.setHelpFactory(OptionNames::help)
+                .setUsageHelpAutoWidth(false)
+                .setUsageHelpWidth(WIDTH);
+    }
+
     /** Builds the parser for all commands. */
     static CommandLine commandLine(Terminal terminal) {
         return commandLine(terminal, "", null);
@@ -292,12 +335,7 @@ public final class Lockstep {
      * the other commands, because building all of them takes longer than a short run.
      */
     private static CommandLine commandLine(Terminal terminal, String firstArgument, @Nullable WatchedRun watched) {
-        List<Group> groups = List.of(
-                new Group("Run a scenario", runCommands(terminal)),
-                new Group("Measure performance", studyCommands(terminal)),
-                new Group("Find and debug failures", failureCommands(terminal)),
-                new Group("Browse results", historyCommands(terminal)),
-                new Group("Set up and look up", referenceCommands(terminal)));
+        List<Group> groups = groups(terminal);
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (Group group : groups) {
             for (Entry entry : group.entries()) {
@@ -308,18 +346,11 @@ public final class Lockstep {
             entries.keySet().retainAll(List.of(firstArgument));
         }
         Lockstep lockstep = new Lockstep();
-        CommandLine root = new CommandLine(lockstep);
-        entries.values().forEach(entry -> root.addSubcommand(entry.parser().get()));
-        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
-        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> overview(groups));
+        CommandLine root = rootParser(lockstep, groups, entries.values());
         return OptionValues.registerConverters(root)
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setHelpFactory(OptionNames::help)
-                .setUsageHelpAutoWidth(false)
-                .setUsageHelpWidth(WIDTH)
                 .setExecutionStrategy(parsed -> watched == null && Watch.isRequested(parsed)
                         ? Watch.execute(parsed, terminal)
                         : lockstep.added.execute(parsed, watched))

@@ -117,6 +117,13 @@ class CommandLineTest {
     }
 
     @Test
+    void helpAndVersionAloneMatchTheFullParser() {
+        for (String option : List.of("--help", "-h", "--version", "-V")) {
+            assertThat(execute(option).out).isNotEmpty().isEqualTo(execute(option, "--").out);
+        }
+    }
+
+    @Test
     void trialsPrintOneJsonObjectWithTheSameFieldsAsARun() {
         Output output = execute("run", "echo-test", "--json", "--trials", "3");
         assertThat(output.out.lines()).hasSize(1);
