@@ -75,7 +75,7 @@ public final class BaselineOutput implements SweepOutput {
 
     @Override
     public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-        Facts cost = SweepLines.costFacts("baseline", result, execution.workers(), wallSeconds);
+        Facts cost = SweepLines.costFacts("baseline", result, execution, wallSeconds);
         return BaselinePage.of(report(), command, cost);
     }
 

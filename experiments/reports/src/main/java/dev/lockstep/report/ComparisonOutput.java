@@ -73,7 +73,7 @@ public final class ComparisonOutput implements SweepOutput {
     }
 
     private Facts cost(SweepResult result, double wallSeconds) {
-        return SweepLines.costFacts("compare", result, execution.workers(), wallSeconds);
+        return SweepLines.costFacts("compare", result, execution, wallSeconds);
     }
 
     @Override
@@ -86,6 +86,7 @@ public final class ComparisonOutput implements SweepOutput {
         json.put("fingerprint", result.fingerprint());
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
+        json.put("totalCpuSeconds", execution.totalCpuSeconds());
         return json;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
@@ -83,7 +84,8 @@ public final class DiagnosisOutput implements SweepOutput {
     @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         new DiagnosisReport(analysis.diagnosis(), isCommandLine).print(out);
-        SweepLines.cost("diagnose", result, execution.workers(), wallSeconds).forEach(out::println);
+        TextWriter.lines(SweepLines.costFacts("diagnose", result, execution, wallSeconds))
+                .forEach(out::println);
         SweepLines.printChecks(result, out);
     }
 
@@ -104,6 +106,7 @@ public final class DiagnosisOutput implements SweepOutput {
         SweepLines.putChecks(json, result);
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
+        json.put("totalCpuSeconds", execution.totalCpuSeconds());
         return json;
     }
 }

@@ -86,7 +86,12 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
     }
 
     private SweepReport report(SweepResult result, double wallSeconds) {
-        return new SweepReport(result, SweepMetrics.shown(measures, result), execution.workers(), wallSeconds)
+        return new SweepReport(
+                        result,
+                        SweepMetrics.shown(measures, result),
+                        execution.workers(),
+                        wallSeconds,
+                        execution.totalCpuSeconds())
                 .with(analysis);
     }
 }

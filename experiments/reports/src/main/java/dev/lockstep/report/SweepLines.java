@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.UndecidedRun;
 import java.io.PrintStream;
@@ -65,12 +66,16 @@ public final class SweepLines {
      * @param wallSeconds the elapsed wall-clock time
      */
     public static List<String> cost(String task, SweepResult result, int workers, double wallSeconds) {
-        return TextWriter.lines(costFacts(task, result, workers, wallSeconds));
+        return TextWriter.lines(costFacts(task, result, workers, wallSeconds, result.cpuSeconds()));
     }
 
-    /** Returns the same as {@link #cost}, for a page. */
+    /** Like {@link #cost}, with the CPU time of the process instead of only that of the runs. */
     @Internal
-    public static Facts costFacts(String task, SweepResult result, int workers, double wallSeconds) {
+    public static Facts costFacts(String task, SweepResult result, SweepExecution execution, double wallSeconds) {
+        return costFacts(task, result, execution.workers(), wallSeconds, execution.totalCpuSeconds());
+    }
+
+    static Facts costFacts(String task, SweepResult result, int workers, double wallSeconds, double cpuSeconds) {
         String cost = String.format(
                 Locale.ROOT,
                 "%,d of %,d runs in %.2f s wall-clock with %d %s%s",
@@ -80,7 +85,7 @@ public final class SweepLines {
                 workers,
                 workers == 1 ? "worker" : "workers",
                 // runs on real threads report their CPU time as a resource instead
-                result.cpuSeconds() > 0 ? String.format(Locale.ROOT, ", %.2f s of CPU", result.cpuSeconds()) : "");
+                result.cpuSeconds() > 0 ? String.format(Locale.ROOT, ", %.2f s of CPU", cpuSeconds) : "");
         return Facts.of(
                 new Fact(task, cost),
                 Origin.revision(result.plan().runtimeRevisions()),

@@ -30,6 +30,7 @@ public final class SweepReport {
     private final List<String> measures;
     private final int workers;
     private final double wallSeconds;
+    private final double totalCpuSeconds;
     private @Nullable SweepAnalysis analysis;
     private List<String> precision = List.of();
 
@@ -41,11 +42,16 @@ public final class SweepReport {
      * @param wallSeconds the elapsed wall-clock time of the sweep
      */
     public SweepReport(SweepResult result, List<String> measures, int workers, double wallSeconds) {
+        this(result, measures, workers, wallSeconds, result.cpuSeconds());
+    }
+
+    SweepReport(SweepResult result, List<String> measures, int workers, double wallSeconds, double totalCpuSeconds) {
         this.result = result;
         this.measures = (result.runs() == result.failed() ? result.plan().metrics(measures) : result.metrics())
                 .resolve(measures);
         this.workers = workers;
         this.wallSeconds = wallSeconds;
+        this.totalCpuSeconds = totalCpuSeconds;
     }
 
     /** Adds the results of an analysis to this report. */
@@ -75,7 +81,7 @@ public final class SweepReport {
 
     /** Returns the content, labelling each metric using {@code naming}. */
     private Report content(UnaryOperator<String> naming) {
-        return values(naming).gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds));
+        return values(naming).gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds, totalCpuSeconds));
     }
 
     private Report values(UnaryOperator<String> naming) {
@@ -127,6 +133,7 @@ public final class SweepReport {
         json.put("workers", workers);
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
+        json.put("totalCpuSeconds", totalCpuSeconds);
         json.put("cells", result.cells().stream().map(SweepReport::toJson).toList());
         json.put("failed", result.failed());
         json.put("failures", result.failures().stream().map(SweepReport::toJson).toList());

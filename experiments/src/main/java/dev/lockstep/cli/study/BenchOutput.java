@@ -96,7 +96,7 @@ final class BenchOutput implements SweepOutput {
     }
 
     private Facts cost(SweepResult result, double wallSeconds) {
-        return SweepLines.costFacts("bench", result, execution.workers(), wallSeconds);
+        return SweepLines.costFacts("bench", result, execution, wallSeconds);
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class SweepExecution {
     private @Nullable Consumer<String> progressLines;
     private volatile @Nullable ProgressForecast projection;
     private boolean suggestsOptions;
+    private double totalCpuSeconds;
 
     SweepExecution(SweepPlan plan, int workers, RunExecutor executor) {
         this(
@@ -243,9 +244,10 @@ public final class SweepExecution {
     public SweepResult run(SweepSink sink, Function<Cell, ProgressListener> progressListeners) {
         this.sink = sink;
         SweepSummary summary = new SweepSummary(plan);
+        SweepCpuMeter cpu = new SweepCpuMeter();
 
         for (int row = 0; stored != null && row < stored.count() && !isStopped; row++) {
-            next = report(stored.next(next), summary);
+            next = report(stored.next(next), summary, cpu);
             storedRunsByVersion.merge(stored.version(), 1, Integer::sum);
         }
         firstNew = next;
@@ -263,7 +265,7 @@ public final class SweepExecution {
                 if (run == null) {
                     break;
                 }
-                next = report(run, summary);
+                next = report(run, summary, cpu);
                 pool.discard(next - run.index() - 1);
             }
         } catch (SweepFailedException e) {
@@ -272,7 +274,18 @@ public final class SweepExecution {
             stop();
             pool.closeAndWait();
         }
-        return summary.result();
+        SweepResult result = summary.result();
+        totalCpuSeconds = cpu.totalSeconds();
+        return result;
+    }
+
+    /**
+     * Returns the CPU time of this process during {@link #run}, or that of the new runs if it is greater, plus that of the stored
+     * runs. Call after {@link #run}.
+     */
+    @Internal
+    public double totalCpuSeconds() {
+        return totalCpuSeconds;
     }
 
     /** Returns the next run in grid order, or null if the sweep was stopped or interrupted before that run ended. */
@@ -285,10 +298,11 @@ public final class SweepExecution {
     }
 
     /** Reports a run and returns the index of the next one that is needed. */
-    private int report(SweepRun ended, SweepSummary summary) {
+    private int report(SweepRun ended, SweepSummary summary, SweepCpuMeter cpu) {
         SweepRun run = predatesWindow() ? WholeRuns.of(ended) : ended;
         sink.completed(run);
         summary.add(run);
+        cpu.addRun(run.result().cpuSeconds(), isNew(run));
         int following = run.index() + 1;
         if (!stopping.isEnough(run)) {
             return following;
