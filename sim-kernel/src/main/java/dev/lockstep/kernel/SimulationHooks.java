@@ -208,8 +208,12 @@ public final class SimulationHooks {
 
     /** Returns whether a running node holds resources outside the heap. */
     public boolean hasExitActions() {
-        return loop.all().stream()
-                .anyMatch(partition -> !partition.callback.exitActions().isEmpty());
+        for (Partition partition : loop.all()) {
+            if (!partition.callback.exitActions().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the simulated threads that were waiting when the simulation was closed, by node, except on paused nodes. */

@@ -36,9 +36,11 @@ public final class LowerBound extends Number {
     /** Returns the sorted names of the values that are lower bounds, together with other names. */
     public static List<String> namesIn(Map<String, ? extends Number> values, Collection<String> others) {
         SortedSet<String> names = new TreeSet<>(others);
-        values.keySet().stream()
-                .filter(name -> values.get(name) instanceof LowerBound)
-                .forEach(names::add);
+        values.forEach((name, value) -> {
+            if (value instanceof LowerBound) {
+                names.add(name);
+            }
+        });
         return List.copyOf(names);
     }
 

@@ -2,10 +2,12 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.data.InvalidInputException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.function.Supplier;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
@@ -26,8 +28,12 @@ public final class LatencyHistogram {
 
     private final Histogram nanos;
 
+    /** Saves a scan of all buckets for each percentile. */
+    private final Supplier<RecordedLatencies> recorded;
+
     private LatencyHistogram(Histogram nanos) {
         this.nanos = nanos;
+        this.recorded = Suppliers.memoize(() -> new RecordedLatencies(nanos));
     }
 
     /** Returns a snapshot of a histogram of nanoseconds. */
@@ -97,7 +103,9 @@ public final class LatencyHistogram {
      * @param percent the percentile, from 0 to 100
      */
     public double percentileMillis(double percent) {
-        return nanos.getValueAtPercentile(percent) / NANOS_PER_MILLI;
+        boolean hasRank = percent * count() >= 1 && percent <= 100;
+        return (hasRank ? recorded.get().percentileNanos(percent) : nanos.getValueAtPercentile(percent))
+                / NANOS_PER_MILLI;
     }
 
     /** Returns the cumulative distribution, for plotting. */
@@ -107,7 +115,7 @@ public final class LatencyHistogram {
 
     /** Returns the summary statistics that a run reports. */
     public LatencySummary summary() {
-        return LatencySummary.of(nanos);
+        return LatencySummary.of(recorded.get());
     }
 
     @Override
