@@ -365,8 +365,8 @@ public final class Lockstep {
         @Override
         public String[] getVersion() {
             return new String[] {
-                "lockstep " + LockstepVersion.current() + " on JDK " + Runtime.version() + " of "
-                        + System.getProperty("java.vendor")
+                "lockstep " + LockstepVersion.current() + " on JDK " + System.getProperty("java.runtime.version")
+                        + " of " + System.getProperty("java.vendor")
             };
         }
     }
