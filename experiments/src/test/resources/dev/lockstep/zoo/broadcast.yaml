@@ -23,8 +23,8 @@ mutants:
       in good times the first that is asked sends it, and while messages are lost none is promised to arrive
     edits:
       - in: gossip/broadcast/Tree
-        replace: "entry.deadlineNanos = nowNanos + options.graftTimeout().toNanos();"
-        by: ""
+        replace: byDeadline.put(entry.id, entry);
+        by: forget(entry.id);
   - name: keeps-silent-neighbours
     fault: takes neighbours that have failed for neighbours all the same
     known: lasp-lang/partisan issue 48

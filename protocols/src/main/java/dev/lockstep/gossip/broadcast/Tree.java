@@ -6,7 +6,12 @@ import dev.lockstep.gossip.broadcast.BroadcastMessage.Graft;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Prune;
 import dev.lockstep.node.NodeContext;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * One node's Plumtree state. Messages are pushed over eager links and announced over lazy links. A duplicate makes its
@@ -18,17 +23,24 @@ final class Tree {
     private final BroadcastOptions options;
     private final List<Integer> eager = new ArrayList<>();
     private final List<Integer> lazy = new ArrayList<>();
-    private final List<Missing> missing = new ArrayList<>();
+    private final NavigableMap<Long, Missing> missing = new TreeMap<>();
+
+    /** The same messages. All have the same timeout, so a new deadline is the latest. */
+    private final Map<Long, Missing> byDeadline = new LinkedHashMap<>();
+
+    private long announcedMessages;
 
     /** An announced message that has not arrived, with its announcers in order of arrival. */
     private static final class Missing {
 
         private final long id;
+        private final long sequence;
         private final List<Integer> announcers = new ArrayList<>();
         private long deadlineNanos;
 
-        Missing(long id, long deadlineNanos) {
+        Missing(long id, long sequence, long deadlineNanos) {
             this.id = id;
+            this.sequence = sequence;
             this.deadlineNanos = deadlineNanos;
         }
     }
@@ -49,12 +61,12 @@ final class Tree {
     void neighbourDown(int neighbour) {
         eager.remove((Integer) neighbour);
         lazy.remove((Integer) neighbour);
-        missing.forEach(entry -> entry.announcers.remove((Integer) neighbour));
+        missing.values().forEach(entry -> entry.announcers.remove((Integer) neighbour));
     }
 
     /** Forwards a newly delivered message. */
     void forward(NodeContext context, int from, Gossip next) {
-        missing.removeIf(entry -> entry.id == next.id());
+        forget(next.id());
         makeEager(from);
         for (int neighbour : eager) {
             if (neighbour != from) {
@@ -81,14 +93,14 @@ final class Tree {
     }
 
     void announced(NodeContext context, int from, long id) {
-        Missing found = null;
-        for (Missing entry : missing) {
-            found = entry.id == id ? entry : found;
-        }
+        Missing found = missing.get(id);
         if (found == null) {
             found = new Missing(
-                    id, context.monotonicNanos() + options.graftTimeout().toNanos());
-            missing.add(found);
+                    id,
+                    announcedMessages++,
+                    context.monotonicNanos() + options.graftTimeout().toNanos());
+            missing.put(id, found);
+            byDeadline.put(id, found);
             setTimer(context);
         }
         found.announcers.add(from);
@@ -96,7 +108,9 @@ final class Tree {
 
     /** Stops requesting messages that are too old to be delivered. */
     void abandonUpTo(long id) {
-        missing.removeIf(entry -> entry.id <= id);
+        while (!missing.isEmpty() && missing.firstKey() <= id) {
+            forget(missing.firstKey());
+        }
     }
 
     void grafted(int from) {
@@ -106,18 +120,29 @@ final class Tree {
     /** Sends a graft for each overdue message. Announcers are tried in turn, each with the same timeout. */
     void timeout(NodeContext context) {
         long nowNanos = context.monotonicNanos();
-        for (Missing entry : missing) {
-            if (entry.deadlineNanos <= nowNanos && !entry.announcers.isEmpty()) {
+        List<Missing> overdue = byDeadline.values().stream()
+                .takeWhile(entry -> entry.deadlineNanos <= nowNanos)
+                .sorted(Comparator.comparingLong(entry -> entry.sequence))
+                .toList();
+        for (Missing entry : overdue) {
+            if (entry.announcers.isEmpty()) {
+                forget(entry.id); // a later announcement starts over
+            } else {
                 int announcer = entry.announcers.remove(0);
                 entry.deadlineNanos = nowNanos + options.graftTimeout().toNanos();
+                byDeadline.remove(entry.id);
+                byDeadline.put(entry.id, entry);
                 makeEager(announcer);
                 context.emit(new BroadcastEvent.Grafted(entry.id));
                 context.send(announcer, new Graft(entry.id));
             }
         }
-        // drop messages with no announcer left; a later announcement starts over
-        missing.removeIf(entry -> entry.deadlineNanos <= nowNanos);
         setTimer(context);
+    }
+
+    private void forget(long id) {
+        missing.remove(id);
+        byDeadline.remove(id);
     }
 
     private void setTimer(NodeContext context) {
@@ -125,10 +150,7 @@ final class Tree {
             context.cancelTimer(BroadcastTimer.MISSING);
             return;
         }
-        long next = Long.MAX_VALUE;
-        for (Missing entry : missing) {
-            next = Math.min(next, entry.deadlineNanos);
-        }
+        long next = byDeadline.values().iterator().next().deadlineNanos;
         context.setTimer(BroadcastTimer.MISSING, Math.max(0, next - context.monotonicNanos()));
     }
 
