@@ -57,7 +57,10 @@ final class OperationStatistics {
         row("failed", "%,d", counts.failed());
         row("abandoned", "%,d", counts.abandoned());
         row("pending at the end", "%,d", counts.pending());
-        row("throughput (op/s)", "%,.1f", new MeasuredRun(result).requests().operationsPerSecond());
+        row(
+                "throughput (op/s)",
+                "%s",
+                ReportNumbers.throughput(new MeasuredRun(result).requests().operationsPerSecond()));
         lines.addAll(RunSentences.outcomes(result));
         result.errors().forEach((kind, count) -> row("error: " + kind, "%,d", count));
     }

@@ -31,6 +31,12 @@ final class ReportNumbers {
         return NumberFormats.fixed(value, 3);
     }
 
+    /** Formats a rate with one decimal, or with two significant digits if one decimal would show fewer. */
+    static String throughput(double perSecond) {
+        boolean isSmall = perSecond > 0 && perSecond < 0.95;
+        return isSmall ? NumberFormats.significant(perSecond, 2) : NumberFormats.fixed(perSecond, 1);
+    }
+
     /** Formats a number with three decimals, or with none if it is an integer. */
     static String of(Number value) {
         double number = value.doubleValue();

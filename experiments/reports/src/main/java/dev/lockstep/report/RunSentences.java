@@ -52,9 +52,9 @@ final class RunSentences {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "%s; %,.1f ok per second",
+                "%s; %s ok per second",
                 counts(result.operations()),
-                new MeasuredRun(result).requests().operationsPerSecond()));
+                ReportNumbers.throughput(new MeasuredRun(result).requests().operationsPerSecond())));
         result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + ReportNumbers.integer(count)));
         return lines;
     }

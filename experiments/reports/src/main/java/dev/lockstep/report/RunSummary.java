@@ -1,7 +1,6 @@
 package dev.lockstep.report;
 
 import com.google.common.base.Strings;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -298,7 +297,7 @@ final class RunSummary {
         add(labelled("latency", measured.latencyText()), 2);
         add(labelled(
                 "throughput",
-                NumberFormats.fixed(measured.requests().operationsPerSecond(), 1) + " successful operations/s"));
+                ReportNumbers.throughput(measured.requests().operationsPerSecond()) + " successful operations/s"));
         add(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2);
         RunSentences.unserved(result).ifPresent(text -> add(labelled("unserved", text)));
         RunSentences.spread(result).ifPresent(text -> add(labelled("spreading", text)));

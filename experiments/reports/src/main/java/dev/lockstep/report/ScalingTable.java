@@ -50,7 +50,7 @@ public final class ScalingTable {
             table.row(
                     row.name(),
                     ReportNumbers.integer(row.nodes()),
-                    NumberFormats.fixed(row.operationsPerSecond(), 1),
+                    ReportNumbers.throughput(row.operationsPerSecond()),
                     ReportNumbers.thousandths(row.speedup()),
                     String.format(Locale.ROOT, "%.4f", row.efficiency()),
                     busiest(row, cells),

@@ -46,6 +46,15 @@ class RunSummaryTest {
     }
 
     @Test
+    void aSmallThroughputKeepsItsSignificantDigits() {
+        RunResult result = run(
+                "{protocol: echo, clients: 1, duration: 1h, workload: {openLoop: {rate: 0.025, arrivals: CONSTANT}}}");
+
+        assertThat(summary(result)).contains("0.025 successful operations/s");
+        assertThat(RunSentences.outcomes(result).get(0)).endsWith("; 0.025 ok per second");
+    }
+
+    @Test
     void aRunWithoutClientsShowsTheMetricsOfTheProtocol() {
         assertThat(summary(run("{protocol: raft, nodes: 3, clients: 0, duration: 2s}")))
                 .contains("no client operations", "metrics      ");
