@@ -39,7 +39,7 @@ final class GrowthOptions {
             names = "--growth",
             description =
                     "Instead of a suite, run each protocol with 10 times the nodes, duration, rate and fault size,"
-                            + " and flag CPU time or heap that grows faster than the work.")
+                            + " and flag a cost that grows faster than the work.")
     private boolean isEnabled;
 
     @Option(
