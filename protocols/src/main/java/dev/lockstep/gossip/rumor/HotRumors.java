@@ -28,6 +28,9 @@ final class HotRumors {
     /** Fewer hot rumors than this are scanned, which saves a large cluster the memory of the indexes. */
     private static final int MIN_INDEXED = 16;
 
+    /** An index is reused unless it has become sparser than this. */
+    private static final int MAX_SLOTS_PER_RUMOR = 16;
+
     // The ids of the known rumors, in two generations.
     private LongSet seen = new LongSet();
     private @Nullable LongSet seenEarlier;
@@ -213,7 +216,12 @@ final class HotRumors {
         }
         checkBelow(kept, hot, "losing interest removes a rumor");
         hot = kept;
-        index = null;
+        if (index != null && hot >= MIN_INDEXED && index.length <= MAX_SLOTS_PER_RUMOR * hot) {
+            Arrays.fill(index, 0);
+            addAllTo(index);
+        } else {
+            index = null;
+        }
         cacheNewest();
     }
 
@@ -243,11 +251,15 @@ final class HotRumors {
     private int[] index() {
         if (index == null) {
             index = new int[4 * Integer.highestOneBit(hot)];
-            for (int i = 0; i < hot; i++) {
-                index[slot(index, rumors[i].id())] = i + 1;
-            }
+            addAllTo(index);
         }
         return index;
+    }
+
+    private void addAllTo(int[] table) {
+        for (int i = 0; i < hot; i++) {
+            table[slot(table, rumors[i].id())] = i + 1;
+        }
     }
 
     /** Returns the slot of a rumor, or the empty slot at which probing ends. */
