@@ -1,5 +1,6 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.store.ConsoleText;
@@ -79,6 +80,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
 
         private final ClusterTest test;
         private final String name;
+        private final ConsoleProgress progress;
         private final Map<String, Integer> warnings = new LinkedHashMap<>();
         private @Nullable Scenario scenario;
         private int passed;
@@ -87,6 +89,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
         Series(ClusterTest test, String name) {
             this.test = test;
             this.name = name;
+            this.progress = new ConsoleProgress(name);
         }
 
         /** Builds a scenario only once if the annotation defines it. A method or a file may change between seeds. */
@@ -99,6 +102,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
 
         synchronized void passed(List<String> found) {
             passed++;
+            progress.update("seeds passed: " + passed);
             found.forEach(warning -> warnings.merge(warning, 1, Integer::sum));
         }
 

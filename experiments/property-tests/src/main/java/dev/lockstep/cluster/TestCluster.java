@@ -20,6 +20,7 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -63,7 +64,10 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
      */
     private static final Duration DEFAULT_TIME_LIMIT = Duration.ofSeconds(60);
 
+    private static final int EVENTS_PER_PROGRESS_UPDATE = 1 << 10;
+
     private final Scenario scenario;
+    private final ConsoleProgress progress;
     private final SteppedRun run;
     private final Simulation simulation;
     private final Requests requests;
@@ -77,6 +81,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
 
     private TestCluster(Scenario given, long seed) {
         scenario = StepScenario.of(given);
+        progress = new ConsoleProgress(scenario.protocol() + " cluster, seed " + seed);
         requests = new Requests(scenario);
         roles = new ClusterRoles(scenario);
         run = new SteppedRun(scenario, seed, List.of(requests, roles, events, recording.observer()));
@@ -517,7 +522,16 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
 
     boolean advance(BooleanSupplier condition, Duration limit) {
         long deadlineNanos = now().plus(requireNotNegative(limit)).toNanos();
-        return step(() -> run.runUntil(condition, deadlineNanos));
+        return step(() -> run.runUntil(reportingProgress(condition), deadlineNanos));
+    }
+
+    private BooleanSupplier reportingProgress(BooleanSupplier condition) {
+        return () -> {
+            if (simulation.events() % EVENTS_PER_PROGRESS_UPDATE == 0) {
+                progress.update(DurationText.format(now()) + " of virtual time");
+            }
+            return condition.getAsBoolean();
+        };
     }
 
     AssertionError error(String problem) {

@@ -1,6 +1,9 @@
 package dev.lockstep.property;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Quantities;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntListener;
@@ -9,6 +12,7 @@ import dev.lockstep.explore.Hunter;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Exploration.of(Path.of("scenario.yaml")).runs(300).check();
  * }</pre>
  *
- * <p>The methods that configure an exploration change it and return it. Its outcome depends neither on the number of
- * jobs nor on the speed of the machine.
+ * <p>The methods that configure an exploration change it and return it. The failure that it finds depends neither on
+ * the number of jobs nor on the speed of the machine. It prints its progress to standard error every ten seconds.
  */
 public final class Exploration {
 
@@ -54,6 +59,7 @@ public final class Exploration {
     private int runs = DEFAULT_RUNS;
     private long firstSeed = 1;
     private @Nullable Integer jobs;
+    private Duration shrinkingTime = ShrinkLimits.defaults().longest();
     private Path directory = Capsule.defaultDirectory();
 
     private Exploration(GivenSystem system) {
@@ -92,6 +98,13 @@ public final class Exploration {
         return this;
     }
 
+    /** Limits the wall-clock time for shrinking, by default two minutes. The simplest failing run until then is reported. */
+    public Exploration shrinkFor(Duration limit) {
+        Quantities.requirePositive("shrinkFor", limit);
+        shrinkingTime = limit;
+        return this;
+    }
+
     /** Pins fields in all runs, each as {@code path=value} in the syntax of {@code --set}. */
     public Exploration set(String... fields) {
         assignments.addAll(List.of(fields));
@@ -114,7 +127,7 @@ public final class Exploration {
     }
 
     /**
-     * Executes the runs up to the first that fails, and shrinks and saves that one. If none fails, prints and returns
+     * Executes the runs up to the first that fails, and saves and shrinks that one. If none fails, prints and returns
      * what was checked.
      *
      * @throws AssertionError if a check failed, nothing was checked, or a check was not decided in any run
@@ -129,9 +142,12 @@ public final class Exploration {
         Seeds seeds = Seeds.range(firstSeed, Math.addExact(firstSeed, runs - 1));
         HuntPlan plan = new HuntPlan(
                 scenario, system.pins(assignments), StrategyName.GUIDED, seeds, null, HuntPlan.USUAL_DEPTH, 0, workers);
-        Hunt hunt = Hunter.of(plan, Trail.NONE, new UntilFailure()).run();
+        ConsoleProgress progress = new ConsoleProgress("explore " + scenario.name());
+        progress.reached(0, runs, 0);
+        Hunt hunt = progress.during(() ->
+                Hunter.of(plan, Trail.NONE, new UntilFailure(progress, runs)).run());
         if (!hunt.findings().isEmpty()) {
-            throw failure(hunt.findings().get(0), isExpensive, workers);
+            throw progress.during(() -> failure(hunt.findings().get(0), workers, progress));
         }
         CheckedRuns checked = new CheckedRuns(scenario, hunt.checks());
         checked.requireDecided();
@@ -157,35 +173,59 @@ public final class Exploration {
         return scenario;
     }
 
-    private RuntimeException failure(Finding finding, boolean isExpensive, int workers) {
+    private RuntimeException failure(Finding finding, int workers, ConsoleProgress progress) {
         String found = String.format(Locale.ROOT, "found    in run %,d of %,d", finding.runs(), runs);
         Capsule capsule = finding.capsule();
+        announce(capsule, found);
         try {
-            Shrunk shrunk = shrink(capsule, isExpensive, workers);
+            Shrunk shrunk = shrink(capsule, workers, progress);
             capsule = shrunk.capsule();
             found += String.format(
                     Locale.ROOT,
-                    "; %,d more runs left %d of its %,d faults and actions",
+                    "; %,d more runs left %d of its %,d faults and actions%s",
                     shrunk.runs(),
                     shrunk.steps(),
-                    shrunk.stepsBefore());
+                    shrunk.stepsBefore(),
+                    shrunk.isCutShort() ? "; shrinking did not finish within its limits" : "");
         } catch (NotReproducedException e) {
             found += "; it may be nondeterministic: " + e.getMessage();
         }
+        progress.update("explaining the failure");
         return SavedRun.of(capsule, directory, "").fail(capsule, List.of(found));
     }
 
-    private static Shrunk shrink(Capsule capsule, boolean isExpensive, int workers) {
+    /** Prints and saves a failure as it was found, so that it survives a build that is killed during shrinking. */
+    private void announce(Capsule capsule, String found) {
+        List<String> lines =
+                new ArrayList<>(List.of(Abridge.oneLine(capsule.violation().text())));
+        lines.add(found + "; shrinking it for up to " + DurationText.format(shrinkingTime));
+        try {
+            lines.add("original " + capsule.write(directory, "original"));
+        } catch (InvalidInputException e) {
+            lines.add("no capsule: " + e.getMessage());
+        }
+        lines.forEach(ConsoleText.standardOutput()::println);
+    }
+
+    private Shrunk shrink(Capsule capsule, int workers, ConsoleProgress progress) {
+        Scenario failed = capsule.resolvedScenario();
+        boolean isExpensive = failed.deployment().capabilities().isExpensive();
         long affordable = SHRINKING_EVENTS / Math.max(1, capsule.violation().event());
         int mostRuns = isExpensive
                 ? MIN_SHRINKING_RUNS
                 : (int) Math.max(MIN_SHRINKING_RUNS, Math.min(MAX_SHRINKING_RUNS, affordable));
-        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, Duration.ofDays(1), workers));
-        return shrinker.shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), (tried, steps) -> {
-            if (isExpensive && tried >= EXPENSIVE_SHRINKING_RUNS && steps <= Shrinker.READABLE_STEPS) {
-                shrinker.stop();
-            }
-        });
+        Shrinker shrinker = new Shrinker(new ShrinkLimits(mostRuns, shrinkingTime, workers)).boundingFirstRun(true);
+        progress.update("shrinking");
+        try {
+            return shrinker.shrink(failed, capsule.seed(), capsule.violation(), (tried, steps) -> {
+                progress.update("shrinking, run " + tried + "; faults and actions left: " + steps);
+                if (isExpensive && tried >= EXPENSIVE_SHRINKING_RUNS && steps <= Shrinker.READABLE_STEPS) {
+                    shrinker.stop();
+                }
+            });
+        } catch (CancellationException duringFirstRun) {
+            return Shrunk.unchanged(capsule, true);
+        }
     }
 
     private static int requirePositive(String name, int value) {
@@ -196,10 +236,12 @@ public final class Exploration {
     }
 
     /** Stops an exploration, with its runs in flight, at the first failure in seed order. */
-    private static final class UntilFailure implements HuntListener {
+    private record UntilFailure(ConsoleProgress progress, int runs) implements HuntListener {
 
         @Override
-        public void ran(Hunt soFar) {}
+        public void ran(Hunt soFar) {
+            progress.reached(soFar.runs(), runs, soFar.events());
+        }
 
         @Override
         public void found(Finding finding) {}

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,15 @@ class ExplorationTest {
         assertThat(failure.getMessage().lines()).hasSizeLessThan(30);
         assertThat(directory).isDirectoryContaining("glob:**.html").isDirectoryContaining("glob:**.json");
         assertThatThrownBy(exploration("options.breakAfter=3").jobs(3)::check).hasMessage(failure.getMessage());
+    }
+
+    @Test
+    void atItsTimeLimitShrinkingReportsTheBestRunAndSaysSo() {
+        assertThatThrownBy(exploration("options.breakAfter=3").shrinkFor(Duration.ofNanos(1))::check)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("answer-limit", "; 0 more runs", "shrinking did not finish", "replay");
+        assertThat(directory.resolve("capsule-small-original-seed-1.json")).exists();
+        assertThatThrownBy(() -> exploration().shrinkFor(Duration.ZERO)).hasMessageStartingWith("shrinkFor=");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationFailedException;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.DiagnosisOutput;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepCollector;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;

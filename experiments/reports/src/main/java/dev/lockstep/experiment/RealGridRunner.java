@@ -2,6 +2,7 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.report.SweepLines;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealTimeLock;
 import dev.lockstep.sweep.Cell;

@@ -5,6 +5,7 @@ import dev.lockstep.report.Origin;
 import dev.lockstep.report.ScorecardReport;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;

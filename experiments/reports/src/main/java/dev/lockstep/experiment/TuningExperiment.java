@@ -4,6 +4,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.TuningOutput;
 import dev.lockstep.report.UndecidedRuns;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.SweepSink;

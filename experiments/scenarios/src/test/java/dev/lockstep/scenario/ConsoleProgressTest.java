@@ -1,9 +1,10 @@
-package dev.lockstep.experiment;
+package dev.lockstep.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,15 @@ class ConsoleProgressTest {
                 .containsExactly(
                         "lockstep: search, after 10 s: 10 of 2,000 runs",
                         "lockstep: search, after 20 s: 20 of 2,000 runs");
+    }
+
+    @Test
+    void workThatNeverReportsStillShowsProgress() {
+        CompletableFuture<String> line = new CompletableFuture<String>().orTimeout(1, TimeUnit.MINUTES);
+        ConsoleProgress silent = new ConsoleProgress("search", line::complete, () -> TimeUnit.SECONDS.toNanos(seconds));
+        seconds += 10;
+
+        assertThat(silent.during(line::join)).isEqualTo("lockstep: search, after 10 s: still running");
     }
 
     @Test

@@ -1,13 +1,20 @@
-package dev.lockstep.experiment;
+package dev.lockstep.scenario;
 
-import dev.lockstep.scenario.ProgressListener;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Reports the progress of long work in whole lines, because the consoles of IDEs and Surefire cannot redraw a bar. */
-final class ConsoleProgress implements ProgressListener {
+@Internal
+public final class ConsoleProgress implements ProgressListener {
 
     private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -19,7 +26,7 @@ final class ConsoleProgress implements ProgressListener {
     private String state = "still running";
 
     /** Reports to standard error. */
-    ConsoleProgress(String task) {
+    public ConsoleProgress(String task) {
         this(task, line -> System.err.println(line), System::nanoTime);
     }
 
@@ -36,8 +43,22 @@ final class ConsoleProgress implements ProgressListener {
         update(String.format(Locale.ROOT, "%,d of %,d runs", runs, allRuns));
     }
 
+    /** Executes work on this thread while another one polls, so that lines also appear during a single long run. */
+    public <T> T during(Supplier<T> work) {
+        ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
+                .setNameFormat("console-progress")
+                .setDaemon(true)
+                .build());
+        try {
+            Future<?> unused = poller.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
+            return work.get();
+        } finally {
+            poller.shutdownNow();
+        }
+    }
+
     /** Sets what the next line says. */
-    synchronized void update(String text) {
+    public synchronized void update(String text) {
         state = text;
         poll();
     }
