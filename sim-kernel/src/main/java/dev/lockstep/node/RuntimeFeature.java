@@ -91,6 +91,12 @@ public enum RuntimeFeature {
     /** Generated link faults may limit bandwidth, or apply to one transport. */
     GENERATED_LINK_LIMITS(6),
 
+    /** Exploration includes runs of episodes, and prolongs their stalls. */
+    EXPLORED_EPISODES(6),
+
+    /** Generated runs with equivocation may restart replicas just after a sync. */
+    EQUIVOCATION_RESTARTS_AFTER_SYNC(6),
+
     /** The final reads continue after a key that cannot be read, and for long enough to confirm that. */
     INDEPENDENT_FINAL_READS(6),
 

@@ -68,6 +68,8 @@ public final class ClusterGenerator {
                 .build();
         this.idle = FaultSchedule.NONE
                 .addTo(base.toBuilder())
+                // the runs that are generated from a saved run do not have its trials
+                .description(base.description().equals(Trials.DESCRIPTION) ? "" : base.description())
                 .window(null)
                 .pauses(null)
                 .workload(OperationKinds.IDLE)
@@ -147,6 +149,18 @@ public final class ClusterGenerator {
         Cluster size = draw.oneOf("nodes", sizes);
         boolean isSmall = size.replicas() <= Math.max(MAX_SMALL_SIZE, groupSizes.get(0) + 1) * base.groups();
         return isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0);
+    }
+
+    /** Returns the smallest size that tolerates a fault or, if that is odd, sometimes the next one. It has several clients. */
+    Cluster smallestSize(KeyedDraw draw) {
+        List<Cluster> sizes = allowed(groupSizes, draw.oneOf("clients", List.of(2, 2, 3))).stream()
+                .distinct()
+                .toList();
+        if (sizes.size() < 2) {
+            return sizes.isEmpty() ? base.cluster() : sizes.get(0);
+        }
+        boolean isOdd = sizes.get(0).replicas() / base.groups() % 2 == 1;
+        return sizes.get(isOdd && draw.happens("larger", 0.3) ? 1 : 0);
     }
 
     /** Like {@link #cluster(KeyedDraw, Cluster)}, but some runs get an extreme size or extreme options. */

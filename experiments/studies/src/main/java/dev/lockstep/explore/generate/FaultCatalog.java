@@ -168,6 +168,14 @@ public final class FaultCatalog {
         return toleratedDrift;
     }
 
+    /** Returns the names of the Byzantine behaviours that are generated for replicas. */
+    List<String> behavioursOfReplicas() {
+        return behaviours.generated().stream()
+                .filter(behaviour -> !behaviour.isForClients())
+                .map(ByzantineBehaviour::name)
+                .toList();
+    }
+
     boolean hasThreads() {
         return hasThreads;
     }

@@ -243,13 +243,21 @@ final class RecoveryPhase {
     }
 
     private Duration tail() {
-        return times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
+        return tail(times.scale());
+    }
+
+    static Duration tail(TimeoutScale scale) {
+        return scale.longest().multipliedBy(TAIL_TIMEOUTS);
+    }
+
+    private Optional<Duration> hop() {
+        return hop(model, times.scale());
     }
 
     /** Returns the environment's bound on a hop, plus an allowance for queueing. */
-    private Optional<Duration> hop() {
+    static Optional<Duration> hop(FaultModel model, TimeoutScale scale) {
         return model.environment()
                 .synchronousHop()
-                .map(hop -> hop.plus(times.scale().shortest().dividedBy(10)));
+                .map(hop -> hop.plus(scale.shortest().dividedBy(10)));
     }
 }

@@ -1,0 +1,241 @@
+package dev.lockstep.explore.generate;
+
+import dev.lockstep.data.Comparators;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.PermanentFault;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates the episodes of one run, for one group. When a scene begins, links, processes, the operation mix and the configuration
+ * may all change in the same instant. Only trials have closed loops, which is how {@link Trials} recognizes them.
+ */
+final class EpisodeGenerator {
+
+    /** The fault of a trial begins after the healing with which a prolonged run ends the earlier ones. */
+    static final Duration TRIAL_FAULT_DELAY = Duration.ofMillis(1);
+
+    private static final int EPISODES = 6;
+    private static final int TRIAL_TIMEOUTS = 3;
+    private static final int MEAN_EPISODE_TIMEOUTS = 6;
+    private static final int ACTION_ATTEMPTS = 20;
+    private static final int VALUE_BYTES = 20;
+    private static final double HALF = 0.5;
+
+    private final KeyedDraw run;
+    private final FaultCatalog catalog;
+    private final Deployment<?> group;
+    private final List<NodeTarget> replicas;
+    private final List<String> messageTypes;
+    private final Duration timeout;
+    private final FaultTiming times;
+    private final WorkloadGenerator loads;
+
+    private final List<Fault> faults = new ArrayList<>();
+    private final List<ScheduledAction> actions = new ArrayList<>();
+    private final List<Workload> load = new ArrayList<>();
+
+    private Duration now;
+    private double readFraction = HALF;
+
+    /** A fault whose window is chosen later. */
+    private interface Untimed {
+        Fault during(Duration at, Duration lasts);
+    }
+
+    EpisodeGenerator(KeyedDraw run, FaultModel model, FaultCatalog catalog, List<String> messageTypes) {
+        this.run = run;
+        this.catalog = catalog;
+        this.group = catalog.deployment();
+        this.replicas = IsolationGenerator.nodes(0, group.cluster().replicas());
+        this.messageTypes = messageTypes;
+        this.timeout = TimeoutScale.of(group).longest();
+        this.times = FaultTiming.of(
+                model.scenario(), model.environment(), timeout.multipliedBy(EPISODES * MEAN_EPISODE_TIMEOUTS));
+        this.loads = new WorkloadGenerator(run, model.scenario(), model.environment(), times);
+        this.now = times.scale().shortest();
+    }
+
+    /** Returns the faults and actions. Call this once, before {@link #times} and {@link #load}. */
+    FaultSchedule generate() {
+        advance(timeout.multipliedBy(2), HALF);
+        readFraction = run.oneOf("first reads", List.of(0.0, HALF, HALF, 1.0));
+        String leader = group.roles().leaderRole();
+        boolean isBft = group.survivedByzantine() > 0;
+        if (isBft && leader != null && run.happens("Byzantine leader", 0.75)) {
+            // a second trial would compromise a second replica
+            trial(run, byzantine(run, NodeTarget.role(leader)));
+        } else {
+            NodeTarget faulty = run.happens("first replica", HALF) ? replicas.get(0) : run.oneOf("faulty", replicas);
+            for (int i = 0; i < EPISODES; i++) {
+                episode(
+                        part(run, "episode", i),
+                        isBft && run.happens("Byzantine trials", HALF) ? faulty : null,
+                        i == EPISODES - 1);
+            }
+        }
+        faults.add(new Fault.Heal(now));
+        actions.sort(Comparator.comparing(ScheduledAction::at));
+        return new FaultSchedule(new FaultPlan(faults), null, actions, null);
+    }
+
+    FaultTiming times() {
+        return times.healingAt(now);
+    }
+
+    List<Workload> load() {
+        return load;
+    }
+
+    private void episode(KeyedDraw draw, @Nullable NodeTarget byzantine, boolean isLast) {
+        List<Untimed> cuts = new ArrayList<>();
+        int scenes = draw.oneOf("scenes", byzantine == null ? List.of(1, 2, 2, 3) : List.of(0, 0, 1, 2));
+        for (int i = 0; i < scenes; i++) {
+            scene(part(draw, "scene", i), cuts);
+        }
+        if (byzantine != null) {
+            trial(draw, byzantine(draw, byzantine));
+        } else {
+            // without a fault, progress is owed whatever the membership has become
+            trial(draw, isLast ? null : outage(draw));
+        }
+        if (!isLast && draw.happens("catches up", 0.7)) {
+            advance(timeout, HALF);
+        }
+    }
+
+    private void scene(KeyedDraw draw, List<Untimed> cuts) {
+        Duration lasts = draw.happens("brief", 0.15)
+                ? hops(draw, "lasts")
+                : new TimeoutScale(timeout, timeout).sample(draw, "lasts", 0.8, 2);
+        if (draw.happens("reconnects", 0.6)) {
+            cuts.clear();
+        }
+        if (draw.happens("cuts", 0.85)) {
+            cuts.add(cut(draw));
+        }
+        cuts.forEach(cut -> faults.add(cut.during(now, lasts)));
+        if (catalog.hasDatagrams() && !messageTypes.isEmpty() && isOn("drops", 0.3, draw, HALF)) {
+            List<NodeTarget> to = draw.happens("to all", 0.4) ? List.of() : List.of(draw.oneOf("receiver", replicas));
+            faults.add(new LinkFault.DropMessages(draw.oneOf("type", messageTypes), now, lasts, List.of(), to, 1));
+        }
+        if (isOn("restarts", 0.7, draw, HALF)) {
+            Duration down = draw.happens("back at once", 0.75) ? Comparators.min(hops(draw, "down"), lasts) : lasts;
+            faults.add(catalog.crashOrKill(
+                    draw,
+                    "restart",
+                    replica(draw, "restarted", 0.125),
+                    now,
+                    down,
+                    draw.oneOf("disk", DiskStalls.SURVIVABLE_FATES)));
+        }
+        // an action may remove the server of a client that has a timeout
+        if (group.survivesRandomActions() && !group.clientsGiveUp() && isOn("actions", 0.6, draw, 0.7)) {
+            act(draw, draw.happens("in flight", 0.4) ? now.minus(Comparators.min(hops(draw, "lead"), timeout)) : now);
+        }
+        if (draw.happens("new mix", 0.4)) {
+            readFraction = draw.oneOf("reads", List.of(0.0, HALF, 1.0, 1.0));
+        }
+        advance(lasts, readFraction);
+    }
+
+    /** Swarm testing: a feature occurs only in some runs, and there in some scenes. */
+    private boolean isOn(String feature, double ofRuns, KeyedDraw scene, double ofScenes) {
+        return run.happens("episodes with " + feature, ofRuns) && scene.happens(feature, ofScenes);
+    }
+
+    /** Adds an action of one of the classes that this run allows. */
+    private void act(KeyedDraw draw, Duration at) {
+        IntStream.range(0, ACTION_ATTEMPTS)
+                .mapToObj(attempt -> group.randomAction(part(draw, "action", attempt)))
+                .filter(action -> action != null
+                        && run.happens("allows " + action.getClass().getSimpleName(), HALF))
+                .findFirst()
+                .ifPresent(action -> actions.add(new ScheduledAction(at, action)));
+    }
+
+    private Untimed cut(KeyedDraw draw) {
+        NodeTarget node = replica(draw, "cut", HALF);
+        List<NodeTarget> one = List.of(node);
+        List<NodeTarget> peer = List.of(draw.oneOf(
+                "peer", replicas.stream().filter(other -> !other.equals(node)).toList()));
+        return switch ((int) draw.below("shape", 8)) {
+            case 0, 1, 2 -> (at, lasts) -> new LinkFault.Isolate(node, at, lasts);
+            case 3 -> (at, lasts) -> new LinkFault.OneWay(at, lasts, one, replicas);
+            case 4 -> (at, lasts) -> new LinkFault.OneWay(at, lasts, replicas, one);
+            case 5 -> (at, lasts) -> new LinkFault.OneWay(at, lasts, one, peer);
+            default -> (at, lasts) -> new LinkFault.Partition(at, lasts, List.of(one, peer));
+        };
+    }
+
+    private void trial(KeyedDraw draw, @Nullable Untimed fault) {
+        Duration lasts = timeout.multipliedBy(TRIAL_TIMEOUTS);
+        Duration from = now.plus(TRIAL_FAULT_DELAY);
+        if (fault != null) {
+            faults.add(fault.during(from, lasts));
+        }
+        load.add(loads.closed(
+                operationsPerTimeout(), now, from.plus(lasts), mix(draw.oneOf("trial reads", List.of(0.0, HALF)))));
+        now = from.plus(lasts);
+    }
+
+    private Untimed outage(KeyedDraw draw) {
+        NodeTarget node = replica(draw, "tried", HALF);
+        return group.toleratedFaults().contains(PermanentFault.ISOLATION) && draw.happens("isolated", 0.3)
+                ? (at, lasts) -> new LinkFault.Isolate(node, at, lasts)
+                : (at, lasts) -> catalog.crashOrKill(draw, "trial", node, at, lasts, DiskFate.KEEP);
+    }
+
+    private Untimed byzantine(KeyedDraw draw, NodeTarget node) {
+        String behaviour = draw.oneOf("trial behaviour", catalog.behavioursOfReplicas());
+        NodeTarget client = NodeTarget.node(
+                replicas.size() + (int) draw.below("starved", group.cluster().clients()));
+        List<NodeTarget> victims =
+                draw.oneOf("victims", List.of(List.of(), List.of(client), List.of(draw.oneOf("victim", replicas))));
+        return (at, lasts) -> new NodeFault.Byzantine(node, at, lasts, behaviour, 1, victims);
+    }
+
+    /** Lets time pass under an open loop. */
+    private void advance(Duration time, double reads) {
+        load.add(loads.open(operationsPerTimeout(), now, now.plus(time), mix(reads), false));
+        now = now.plus(time);
+    }
+
+    private int operationsPerTimeout() {
+        return run.oneOf("episode rate", List.of(4, 8, 8));
+    }
+
+    private OperationMix mix(double reads) {
+        return loads.operations(run.oneOf("episode keys", List.of(1, 3)), reads, VALUE_BYTES);
+    }
+
+    private NodeTarget replica(KeyedDraw draw, String purpose, double leaderProbability) {
+        String leader = group.roles().leaderRole();
+        return leader != null && draw.happens("leader " + purpose, leaderProbability)
+                ? NodeTarget.role(leader)
+                : draw.oneOf(purpose, replicas);
+    }
+
+    private Duration hops(KeyedDraw draw, String purpose) {
+        return times.delayScale().sample(draw, purpose, 0.2, 4);
+    }
+
+    private static KeyedDraw part(KeyedDraw whole, String kind, int number) {
+        return new KeyedDraw(whole.bits(kind), "explore", kind, number);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.explore.generate;
+
+import dev.lockstep.explore.generate.ExploredChecks.Ending;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.FaultModel;
+import java.util.Set;
+
+/**
+ * Generates runs that test liveness several times. Other runs test it once, after a healing that also ends most stalls.
+ *
+ * <p>A run is a series of episodes on a small cluster under a light load. An episode has a few scenes of faults, and then a trial, in
+ * which every client is busy and one replica has a fault that the protocol tolerates. The scenario checks only safety: run it with
+ * {@link Trials} to find and prolong its stalls.
+ */
+@Internal
+public final class EpisodeStrategy {
+
+    private final ClusterGenerator clusters;
+
+    public EpisodeStrategy(ClusterGenerator clusters) {
+        this.clusters = clusters;
+    }
+
+    /** Returns whether the protocol serves clients with a quorum, and the user has left the faults, the load and the deadlines open. */
+    public boolean isPossible() {
+        Scenario base = clusters.base();
+        return RuntimeFeature.EXPLORED_EPISODES.isIn(base.effectiveRevision())
+                && base.clients() > 0
+                && base.deployment().quorum() > 1
+                // whole servers get rounds instead
+                && base.deployment().capabilities().isStateVisible()
+                && !clusters.hasApplication()
+                && !ExploredControllers.needOpenLoop(base)
+                && clusters.checks().mayOmitLiveness()
+                && !clusters.checks().needsPlan();
+    }
+
+    /** Returns a scenario that needs no feedback from earlier runs. Requires {@link #isPossible}. */
+    public Scenario scenario(long seed) {
+        return scenario(seed, Set.of());
+    }
+
+    /** Returns a scenario that may also drop the types of message that occur in these steps. */
+    public Scenario scenario(long seed, Set<StepType> steps) {
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
+        Scenario cluster = clusters.cluster(draw, clusters.smallestSize(draw));
+        FaultModel model = new FaultModel(cluster);
+        FaultCatalog catalog = clusters.catalogs().of(cluster);
+        EpisodeGenerator episodes = new EpisodeGenerator(draw, model, catalog, TriggerGenerator.messageTypes(steps));
+        FaultSchedule schedule = FocusGroup.of(draw, cluster).place(episodes.generate());
+        Scenario scenario = new RecoveryPhase(
+                        clusters, catalog, seed, model, schedule, episodes.times(), Ending.SAFETY_ONLY)
+                .scenario((stop, loads) -> episodes.load(), null);
+        return mayProlong(scenario, model)
+                ? scenario.toBuilder().description(Trials.DESCRIPTION).build()
+                : scenario;
+    }
+
+    /** Prolonging adds a liveness check and removes the later actions, which must not undo a pin. */
+    private boolean mayProlong(Scenario scenario, FaultModel model) {
+        return !scenario.equals(clusters.base())
+                && clusters.checks().endings(model).contains(Ending.CORE_ONLY)
+                && scenario.pauses() == null
+                // under steady writes, a replica may need one state transfer after another, each longer than its
+                // clients wait
+                && !(scenario.preload() != null && scenario.deployment().clientsGiveUp())
+                && scenario.randomAdministration() == null
+                && (scenario.administration().isEmpty() || !clusters.pins().has("administration"))
+                && !clusters.pins().fixes("checks.liveness");
+    }
+}

@@ -1,0 +1,118 @@
+package dev.lockstep.explore.generate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.RegisterProtocol;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdicts;
+import dev.lockstep.scenario.Violation;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+public class EpisodeStrategyTest {
+
+    /** Claims to survive the crash of any minority, but needs replica 0. */
+    public static final class UnreplicatedRegister extends RegisterProtocol {
+        @Override
+        public String name() {
+            return "unreplicated-register";
+        }
+
+        @Override
+        public int quorum(Options options, Cluster cluster) {
+            return cluster.replicas() / 2 + 1;
+        }
+    }
+
+    @Test
+    void aStallThatTheHealingHidesFailsWhenProlonged() {
+        List<Scenario> prolonged = prolonged(withTrial("crash: {node: 0, at: 1001ms, restartAfter: 999ms}"), 1);
+
+        assertThat(prolonged).hasSize(1);
+        assertThat(Runner.run(Scenario.fromYaml(prolonged.get(0).toYaml()), 1).violations())
+                .extracting(Violation::invariant)
+                .containsExactly("liveness");
+        assertThat(Trials.areIn(prolonged.get(0))).isFalse();
+    }
+
+    @Test
+    void aTrialWithProgressIsNotProlonged() {
+        assertThat(prolonged(withTrial("crash: {node: 1, at: 1001ms, restartAfter: 999ms}"), 1))
+                .isEmpty();
+    }
+
+    @Test
+    void aStallWithoutAQuorumIsNotProlonged() {
+        Scenario scenario = withTrial(
+                "crash: {node: 0, at: 1001ms, restartAfter: 999ms}, crash: {node: 1, at: 1001ms, restartAfter: 999ms}");
+
+        assertThat(prolonged(scenario, 1)).isEmpty();
+    }
+
+    @Test
+    void stallsAreFoundInAnyGroup() {
+        EpisodeStrategy episodes = episodes("{protocol: unreplicated-register, groups: 2, nodes: 6, clients: 2}");
+
+        assertThat(LongStream.rangeClosed(1, 3)
+                        .boxed()
+                        .flatMap(seed -> prolonged(episodes.scenario(seed), seed).stream()
+                                .flatMap(run -> Runner.run(run, seed).violations().stream())))
+                .extracting(Violation::invariant)
+                .containsOnly("liveness");
+    }
+
+    @Test
+    void pinsAndTheFaultModelAreRespected() {
+        EpisodeStrategy episodes =
+                episodes("{protocol: raft, faultModel: {except: [crash, isolate]}}", "nodes=5", "administration=[]");
+
+        assertThat(LongStream.rangeClosed(1, 4).mapToObj(episodes::scenario)).allSatisfy(scenario -> {
+            assertThat(scenario.nodes()).isEqualTo(5);
+            assertThat(scenario.administration()).isEmpty();
+            assertThat(scenario.faults().faults())
+                    .map(FaultType::of)
+                    .isNotEmpty()
+                    .doesNotContain(FaultType.CRASH, FaultType.ISOLATE);
+        });
+    }
+
+    @Test
+    void episodesNeedAQuorumAFreeLoadAndRevisionSix() {
+        assertThat(episodes("protocol: raft").isPossible()).isTrue();
+        assertThat(episodes("protocol: swim").isPossible()).isFalse();
+        assertThat(episodes("protocol: raft", "workload.openLoop.rate=5").isPossible())
+                .isFalse();
+        assertThat(episodes("{protocol: raft, runtimeRevision: 5}").isPossible())
+                .isFalse();
+    }
+
+    private static EpisodeStrategy episodes(String yaml, String... pins) {
+        Scenario base = ScenarioTree.parse(yaml).with(List.of(pins)).bind();
+        return new EpisodeStrategy(new ClusterGenerator(base, new Pins(List.of(pins))));
+    }
+
+    private static Scenario withTrial(String faults) {
+        return Scenario.fromYaml("""
+                protocol: unreplicated-register
+                description: %s
+                nodes: 3
+                duration: 3s
+                checks: {watchdog: null}
+                workload: {phases: [closedLoop: {thinkTime: 50ms, start: 1s, stop: 2s}]}
+                faults: [%s, heal: {at: 2s}]
+                """.formatted(Trials.DESCRIPTION, faults));
+    }
+
+    private static List<Scenario> prolonged(Scenario scenario, long seed) {
+        Trials trials = new Trials(scenario, seed);
+        Verdicts.assertPassed(Runner.prepare(scenario, seed, List.of(trials)).execute(ProgressListener.NONE));
+        return trials.prolonged(scenario);
+    }
+}
