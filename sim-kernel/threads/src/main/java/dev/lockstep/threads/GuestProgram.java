@@ -140,7 +140,7 @@ public final class GuestProgram {
     /**
      * Returns a copy with the given limit on the virtual time that a thread may spend computing or polling without
      * blocking. Exceeding the limit fails the node. The default is one second; 500,000 loop iterations, 10,000 lock
-     * acquisitions or 1,000 polls count as a millisecond.
+     * acquisitions or 1,000 polls count as a millisecond. A loop that keeps reading the clock may run 15 times as long.
      *
      * @throws IllegalArgumentException if the limit is not positive
      */

@@ -19,7 +19,9 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,5 +157,57 @@ class PollingTest {
     @Test
     void pollingIsALivelockInEarlierRevisions() {
         assertThatThrownBy(() -> new Stage(1, program("read"), 1, 4).run()).hasMessageContaining("spins for more than");
+    }
+
+    static final class Retries extends Script {
+        private final int threads;
+        private final int timeoutMillis;
+
+        Retries(int threads, int timeoutMillis) {
+            this.threads = threads;
+            this.timeoutMillis = timeoutMillis;
+        }
+
+        @Override
+        void run() {
+            long deadline = System.currentTimeMillis() + timeoutMillis;
+            Semaphore turn = new Semaphore(0, true);
+            for (int i = 0; i < threads; i++) {
+                fork("retry", () -> {
+                    while (System.currentTimeMillis() < deadline) {
+                        turn.acquire();
+                        turn.release();
+                    }
+                    say("timeout");
+                });
+            }
+            fork("opener", () -> {
+                Thread.sleep(1);
+                turn.release();
+            });
+        }
+    }
+
+    private static GuestProgram retries(int threads, int timeoutMillis) {
+        return GuestProgram.of(Retries.class, threads, timeoutMillis).withSpinLimit(Duration.ofMillis(10));
+    }
+
+    @Test
+    void aBusyRetryReachesItsTimeoutExceptInEarlierRevisions() {
+        assertThat(Stage.run(1, retries(1, 100)).timed).containsExactly("100ms timeout");
+        assertThatThrownBy(() -> new Stage(1, retries(1, 100), 1, 5).run())
+                .hasMessageContaining("spins for more than 10 ms");
+    }
+
+    @Test
+    void aBusyRetryThatDoesNotEndIsALivelock() {
+        assertThatThrownBy(() -> Stage.run(1, retries(1, 1_000))).hasMessageContaining("spins for more than 150 ms");
+    }
+
+    @Test
+    @Tag("ci")
+    void busyRetriesThatWakeEachOtherReachOnlyANearTimeout() {
+        assertThat(Stage.run(1, retries(2, 100)).timed).containsExactly("100ms timeout", "100ms timeout");
+        assertThatThrownBy(() -> Stage.run(1, retries(2, 100_000))).hasMessageContaining("Livelock");
     }
 }

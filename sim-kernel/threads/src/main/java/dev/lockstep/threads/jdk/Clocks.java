@@ -110,7 +110,7 @@ public final class Clocks {
 
     private static Incarnation polled() {
         Incarnation incarnation = Incarnation.current();
-        incarnation.scheduler().poll();
+        incarnation.scheduler().pollClock();
         return incarnation;
     }
 

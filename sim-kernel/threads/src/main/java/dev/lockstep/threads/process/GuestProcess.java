@@ -94,7 +94,7 @@ public final class GuestProcess {
 
     /** Returns the monotonic time since the boot. Like reading a clock, it lets time pass in a busy-wait loop. */
     public long uptimeNanos() {
-        incarnation.scheduler().poll();
+        incarnation.scheduler().pollClock();
         return incarnation.scheduler().nowNanos() - bootNanos;
     }
 

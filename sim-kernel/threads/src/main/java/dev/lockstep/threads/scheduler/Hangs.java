@@ -64,7 +64,8 @@ public final class Hangs {
         // a server may stay in its main method for as long as it serves sockets
         boolean isServing = isStarting && waitsForOutside();
         List<GuestThread> sorted = new ArrayList<>(threads);
-        sorted.removeIf(thread -> !thread.isBlocked || !(thread.isCall || thread.deadline == Incarnation.NEVER));
+        sorted.removeIf(thread -> !thread.isBlocked
+                || !(thread.isCall || thread.deadline == Incarnation.NEVER || incarnation.scheduler.isOverdue(thread)));
         sorted.sort(Comparator.comparing(thread -> !thread.isCall));
         List<WaitingThread> waiting = new ArrayList<>();
         for (GuestThread thread : sorted) {
@@ -75,6 +76,7 @@ public final class Hangs {
             waiting.add(new WaitingThread(
                     thread.getName(),
                     isStalled,
+                    incarnation.scheduler.isOverdue(thread),
                     Math.max(0, nowNanos - (isStalled ? sinceNanos : thread.blockedNanos)),
                     () -> finalStackOf(thread)));
         }

@@ -21,7 +21,7 @@ public final class Scheduler {
     /** The number of loop iterations that count as {@link #SLICE_NANOS} of computation. */
     static final int FUEL = 500_000;
 
-    private static final long SLICE_NANOS = 1_000_000;
+    static final long SLICE_NANOS = 1_000_000;
 
     /** The cost, in loop iterations, of reading a clock, yielding, or a wait that returns immediately. */
     private static final int POLL_FUEL = 500;
@@ -40,7 +40,7 @@ public final class Scheduler {
     /** The limit if the latest thread is virtual, and needs no platform thread of the host. */
     private static final int MAX_THREADS_ON_CONTINUATIONS = 50_000;
 
-    private static final int MAX_SWITCHES_PER_INSTANT = 200_000;
+    static final int MAX_SWITCHES_PER_INSTANT = 200_000;
 
     /** Threads that switch more often in one instant are probably waiting for a held thread. */
     private static final int MAX_SWITCHES_WHILE_HOLDING = 2_000;
@@ -49,6 +49,8 @@ public final class Scheduler {
     private final Choices choices;
     private final Incarnation.Settings settings;
     private final boolean excusesPolling;
+    private final boolean awaitsDeadlines;
+    private final Contention contention;
     private final Monitors monitors = new Monitors(this);
     private final List<GuestThread> ready = new ArrayList<>();
     private final NavigableSet<GuestThread> sleepers = new TreeSet<>(Scheduler::compareDeadlines);
@@ -78,6 +80,8 @@ public final class Scheduler {
         this.choices = choices;
         this.settings = settings;
         excusesPolling = RuntimeFeature.COMPLETE_JDK.isIn(settings.revision());
+        awaitsDeadlines = RuntimeFeature.TIMED_BUSY_RETRIES.isIn(settings.revision());
+        contention = new Contention(settings.spinLimitNanos());
         races = settings.preemptOneIn() > 0 && RuntimeFeature.RACE_PREEMPTION.isIn(settings.revision())
                 ? new Races(this, choices, settings.preemptOneIn())
                 : null;
@@ -166,6 +170,17 @@ public final class Scheduler {
         }
     }
 
+    /** Like {@link #poll()}, for reading a clock, which a busy retry with a timeout repeats. */
+    public void pollClock() {
+        if (awaitsDeadlines && running != null) {
+            running.spin.recordClockRead();
+            if (contention.letsTimePass(nowNanos, switches)) {
+                incarnation.runtime.fuel = 0;
+            }
+        }
+        poll();
+    }
+
     /** Like {@link #poll()}, for an operation that shows whether the thread is waiting for input. */
     public void poll(Poll poll) {
         notePoll(poll);
@@ -189,24 +204,41 @@ public final class Scheduler {
      */
     public void outOfFuel() {
         GuestThread thread = running();
+        int fuel = FUEL;
         if (!isOnBorrowedStack) {
             thread.spin.addSlice(SLICE_NANOS);
             if (!thread.spin.isPolling()) {
                 // it may be spinning until a held thread has run; a thread that polls is excused meanwhile
                 held.releaseAll();
             }
-            if (thread.spin.exceeds(settings.spinLimitNanos(), threads(), !usesSockets)) {
-                throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
-                        + " ms of virtual time without waiting"
-                        + (RuntimeFeature.COMPLETE_JDK.isIn(settings.revision())
-                                ? "; if it would stop by itself, raise spinLimit"
-                                : ""));
+            boolean exceeds = thread.spin.exceeds(settings.spinLimitNanos(), threads(), !usesSockets);
+            if (exceeds) {
+                requireDeadline(thread.spin);
+            }
+            if (exceeds || thread.spin.hasRetriedForLong()) {
+                // the longer limit then takes about as many iterations as the usual one
+                fuel /= Spin.TIMED_LIMITS;
             }
             for (long end = ClassLoading.defers(thread.spin.nanos) ? nowNanos : after(SLICE_NANOS); nowNanos < end; ) {
                 suspendUntil(end);
             }
         }
-        incarnation.runtime.fuel = FUEL;
+        incarnation.runtime.fuel = fuel;
+    }
+
+    private void requireDeadline(Spin spin) {
+        long limitNanos = settings.spinLimitNanos();
+        if (!spin.mayAwaitDeadline(limitNanos)) {
+            long spunNanos = Math.max(limitNanos, spin.unexcusedNanos() - SLICE_NANOS);
+            throw livelock("spins for more than " + spunNanos / 1_000_000 + " ms of virtual time without waiting"
+                    + (excusesPolling ? "; if it would stop by itself, raise spinLimit" : ""));
+        }
+    }
+
+    /** Returns whether a thread is past a limit on busy loops, and continues only because it may have a deadline. */
+    boolean isOverdue(GuestThread thread) {
+        return thread.spin.unexcusedNanos() > settings.spinLimitNanos()
+                || (thread.spin.nanos > 0 && contention.isOngoing(nowNanos));
     }
 
     /** Implements {@link Thread#sleep}. */

@@ -4,6 +4,9 @@ import java.util.Collection;
 
 /** The time for which a thread has run without blocking, and what it has polled meanwhile. */
 final class Spin {
+    /** A loop that reads the clock may be waiting for a deadline, and can run for this many spin limits. */
+    static final int TIMED_LIMITS = 15;
+
     private static final long LONG_NANOS = 100_000_000;
 
     /** The virtual time since the thread last blocked. */
@@ -11,6 +14,9 @@ final class Spin {
 
     /** The part of {@link #nanos} that was spent waiting for input, and does not count towards the spin limit. */
     private long excusedNanos;
+
+    /** The value of {@link #nanos} when the thread last read a clock. */
+    private long clockReadNanos;
 
     private boolean polledSocket;
     private boolean polledMemory;
@@ -28,6 +34,10 @@ final class Spin {
         sawEndOfStream |= poll == Poll.END_OF_STREAM;
     }
 
+    void recordClockRead() {
+        clockReadNanos = nanos;
+    }
+
     /** Adds a slice. A thread that reads a closed stream in every slice spins, whatever else it polls. */
     void addSlice(long sliceNanos) {
         nanos += sliceNanos;
@@ -43,12 +53,27 @@ final class Spin {
      * @param takesMessages whether input arrives as messages, for which no thread waits, instead of through sockets
      */
     boolean exceeds(long limitNanos, Collection<GuestThread> threads, boolean takesMessages) {
-        if (nanos - excusedNanos > limitNanos
+        if (unexcusedNanos() > limitNanos
                 && awaitsThread
                 && (threads.stream().anyMatch(Spin::canBringInput) || (takesMessages && isIdle(threads)))) {
             excusedNanos = nanos;
         }
-        return nanos - excusedNanos > limitNanos;
+        return unexcusedNanos() > limitNanos;
+    }
+
+    /** Returns whether a thread that exceeds the limit may continue, because it keeps reading the clock. */
+    boolean mayAwaitDeadline(long limitNanos) {
+        return nanos - clockReadNanos <= limitNanos && unexcusedNanos() / TIMED_LIMITS <= limitNanos;
+    }
+
+    /** Returns whether the thread has run for long without awaiting input, and has read the clock in its last slice. */
+    boolean hasRetriedForLong() {
+        return !isPolling() && unexcusedNanos() > LONG_NANOS && nanos - clockReadNanos <= Scheduler.SLICE_NANOS;
+    }
+
+    /** Returns the time that counts towards the spin limit. */
+    long unexcusedNanos() {
+        return nanos - excusedNanos;
     }
 
     /** Returns whether the thread spent its last slice waiting for input. */
@@ -62,7 +87,7 @@ final class Spin {
     }
 
     void end() {
-        nanos = excusedNanos = 0;
+        nanos = excusedNanos = clockReadNanos = 0;
         polledSocket = polledMemory = sawEndOfStream = awaitsSocket = awaitsThread = false;
     }
 
