@@ -1,6 +1,5 @@
 package dev.lockstep.fault;
 
-import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.function.IntFunction;
@@ -25,7 +24,7 @@ public sealed interface FaultEvent extends ProtocolEvent {
      *
      * @param type the type that matched
      * @param node the node that fired the trigger
-     * @param peer the other endpoint of the message, or -1
+     * @param peer the other endpoint of the message, or the peer of an event if a fault targets it; otherwise -1
      */
     record Fired(int index, Trigger fault, String type, int node, int peer) implements FaultEvent {
 
@@ -37,7 +36,11 @@ public sealed interface FaultEvent extends ProtocolEvent {
         /** Describes the match with the given names for node ids. */
         @Internal
         public String cause(IntFunction<String> names) {
-            String direction = fault.when() == TriggerPoint.SEND ? " to " : " from ";
+            String direction = switch (fault.when()) {
+                case SEND -> " to ";
+                case EMIT -> " after a message from ";
+                default -> " from ";
+            };
             return names.apply(node) + " " + TriggerHandler.action(fault.when(), type)
                     + (peer < 0 ? "" : direction + names.apply(peer));
         }

@@ -95,7 +95,8 @@ public final class Faults {
     }
 
     /**
-     * Targets the other endpoint of the message that fired the trigger. Valid only in a fault that a trigger injects.
+     * Targets the other endpoint of the message that fired the trigger, or the {@linkplain Trigger#PEER peer} of the node
+     * that emitted its event. Valid only in a fault that a trigger injects.
      */
     public OnNode peer() {
         return new OnNode(Trigger.PEER);

@@ -50,8 +50,9 @@ public record Trigger(
     public static final NodeTarget SELF = NodeTarget.role("self");
 
     /**
-     * The other endpoint of the message that fired the trigger. Valid only in an injected fault. Messages without a
-     * peer do not match.
+     * The other endpoint of the message that fired the trigger. For an emitted event, it is the node whose message the
+     * emitting node has handled last, such as the server of its session. Valid only in an injected fault. Messages and
+     * events without a peer do not match.
      */
     public static final NodeTarget PEER = NodeTarget.role("peer");
 
@@ -122,8 +123,12 @@ public record Trigger(
             throw new IllegalArgumentException(
                     field + " must be a fault other than byzantine, restoreBackup and trigger");
         }
-        if (targetsPeer(fault) && when != TriggerPoint.SEND && when != TriggerPoint.RECEIVE) {
-            throw new IllegalArgumentException("when=" + when + " must be SEND or RECEIVE if a fault targets peer");
+        if (targetsPeer(fault)
+                && when != TriggerPoint.EMIT
+                && when != TriggerPoint.SEND
+                && when != TriggerPoint.RECEIVE) {
+            throw new IllegalArgumentException(
+                    "when=" + when + " must be EMIT, SEND or RECEIVE if a fault targets peer");
         }
     }
 

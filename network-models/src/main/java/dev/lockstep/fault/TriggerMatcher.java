@@ -1,10 +1,12 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.LookupOnly;
 import dev.lockstep.protocol.TypeNames;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -39,6 +41,9 @@ final class TriggerMatcher implements TriggerListener {
     /** The triggers that fire at the current point. */
     private final List<Armed> due = new ArrayList<>();
 
+    /** For each node, the sender of the last message that it has handled since it started. */
+    private int[] lastSenders = new int[0];
+
     private long pointsReached;
     private long triggersArmed;
 
@@ -67,6 +72,11 @@ final class TriggerMatcher implements TriggerListener {
 
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
+        if (point == TriggerPoint.RECEIVE && peer != NO_PEER && peer != node) {
+            setLastSender(node, peer);
+        } else if (subject instanceof NodeLifecycle.Started) {
+            setLastSender(node, NO_PEER);
+        }
         Point watched = points.get(point);
         if (watched == null) {
             return;
@@ -77,16 +87,27 @@ final class TriggerMatcher implements TriggerListener {
             watched.types.add(type, subject);
         }
         pointsReached++;
-        ofType.count(node, peer);
-        watched.anyType.count(node, peer);
+        int target = point == TriggerPoint.EMIT && node < lastSenders.length ? lastSenders[node] : peer;
+        ofType.count(node, target);
+        watched.anyType.count(node, target);
         if (!due.isEmpty()) {
             due.sort(ARMING_ORDER);
             for (Armed armed : due) {
                 armed.fired();
-                listener.accept(new FaultEvent.Fired(armed.index, armed.trigger, type, node, peer));
+                int reported = armed.counter.condition.needsPeer ? target : peer;
+                listener.accept(new FaultEvent.Fired(armed.index, armed.trigger, type, node, reported));
             }
             due.clear();
         }
+    }
+
+    private void setLastSender(int node, int sender) {
+        int known = lastSenders.length;
+        if (node >= known) {
+            lastSenders = Arrays.copyOf(lastSenders, 2 * node + 1);
+            Arrays.fill(lastSenders, known, lastSenders.length, NO_PEER);
+        }
+        lastSenders[node] = sender;
     }
 
     /** A trigger that has been armed. */

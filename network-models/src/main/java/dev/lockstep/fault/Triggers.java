@@ -2,6 +2,7 @@ package dev.lockstep.fault;
 
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.TriggerPoint;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,6 +77,9 @@ final class Triggers {
             return "it never fired: there were fewer than nth=" + trigger.nth() + " matches";
         }
         String reason = "it never fired: nothing matched while it was armed";
+        if (trigger.when() == TriggerPoint.EMIT && trigger.inject().stream().anyMatch(Trigger::targetsPeer)) {
+            reason += " (a node has a peer only once it has received a message)";
+        }
         String type = trigger.type();
         return type == null ? reason : FaultText.withUnknownType(reason, type, matcher.types(trigger.when()));
     }

@@ -218,7 +218,7 @@ class TriggerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        when: SYNC, inject: [crash: {node: peer}]                 | faults[0].trigger.when=SYNC must be SEND or RECEIVE
+        when: SYNC, inject: [crash: {node: peer}]                 | faults[0].trigger.when=SYNC must be EMIT, SEND or RECEIVE
         when: SEND, inject: [crash: {node: selv}]                 | faults[0].trigger.inject[0].crash.node=selv must be
         when: SEND, inject: [byzantine: {node: 0}]                | inject[0].byzantine must be listed in faults
         when: SEND, times: 1000, inject: [pause: {node: 0, lasts: 1us, every: 2us, times: 101}] | inject=101 faults with times=1000 must not
@@ -229,6 +229,33 @@ class TriggerTest {
         """)
     void invalidInputNamesItsField(String fields, String message) {
         assertThatThrownBy(() -> raft("trigger: {" + fields + "}")).hasMessageContaining(message);
+    }
+
+    @Test
+    void thePeerOfAnEventIsTheLastSenderInItsOwnGroup() {
+        Traced traced = trace(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 6
+                groups: 2
+                clients: 2
+                duration: 3s
+                workload: {openLoop: {rate: 1}}
+                faults: [trigger: {when: EMIT, type: LeaderElected, nodes: [3, 4, 5], inject: [pause: {node: peer, lasts: 1ms}]}]
+                """));
+        Point vote = traced.points.stream()
+                .filter(one -> one.point == TriggerPoint.RECEIVE && one.event == traced.firings.get(0) - 1)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(vote.peer).isBetween(3, 5);
+        assertThat(traced.injected()).flatMap(Fault::targets).containsExactly(NodeTarget.node(vote.peer));
+    }
+
+    @Test
+    void aRestartedNodeHasNoPeerYet() {
+        assertThat(whyNoEffect("trigger: {when: EMIT, type: Started, inject: [crash: {node: peer}]},"
+                        + " crash: {node: 1, at: 100ms, lasts: 10ms}"))
+                .contains("a node has a peer only once it has received a message");
     }
 
     @Test

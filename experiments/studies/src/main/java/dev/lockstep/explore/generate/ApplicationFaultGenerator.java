@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * Generates the faults of a run that tests an application on a service. Once the service has started, a few steps pause,
  * kill or isolate the application's nodes in turn, mostly until their sessions have expired. In a last step, the other kinds of fault take turns.
  * Some steps follow an event of the application, hit a whole kind of node, or make the service fail over or lose its quorum.
+ * A fault that follows an event hits the emitting node, its peer, or another node of the application, which may be reacting to the same change.
  */
 final class ApplicationFaultGenerator {
 
@@ -59,6 +60,9 @@ final class ApplicationFaultGenerator {
     private static final double OTHER_KIND = 0.3;
     private static final double ON_SERVICE = 0.35;
     private static final double SEVERAL_NODES = 0.25;
+    private static final double AFTER_EVENT_OF_OTHER = 0.3;
+    private static final double ON_PEER = 0.3;
+    private static final int MAX_RESETS = 8;
 
     private final long seed;
     private final KeyedDraw run;
@@ -110,6 +114,9 @@ final class ApplicationFaultGenerator {
             end = Comparators.max(end, until);
             at = (draw.happens("overlaps", 0.25) ? at : until).plus(sample(draw, "gap", 0.3, 1.5));
         }
+        if (followsOthers() && run.happens("closing step", HALF)) {
+            end = addClosingStep(end);
+        }
         faults.add(new Fault.Heal(end.plusMillis(1)));
         return new FaultPlan(faults);
     }
@@ -147,11 +154,65 @@ final class ApplicationFaultGenerator {
             faults.add(
                     trigger(draw, nodes, at, armed, inject(variant, draw, Trigger.SELF, peers, Duration.ZERO, lasts)));
             return at.plus(armed).plus(lasts);
+        } else if (AFTER_EVENTS.contains(variant.type())
+                && followsOthers()
+                && draw.happens("after an event of another node", AFTER_EVENT_OF_OTHER)) {
+            return addAfterEventOfOther(variant, draw, node, at, lasts);
         } else {
             // at first, the node still reaches the rest of the application, such as the store that its lock guards
             faults.addAll(inject(variant, draw, node, isOpening ? service : peers(draw, node), at, lasts));
         }
         return at.plus(lasts);
+    }
+
+    private boolean followsOthers() {
+        return catalog.triggersOnPeers() && !events().isEmpty();
+    }
+
+    /**
+     * Interrupts the requests with which nodes react to an event, and returns the end of that step. It comes last, because
+     * a later restart or session expiry would repair what it breaks, such as a watch that was not set again.
+     */
+    private Duration addClosingStep(Duration after) {
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "application closing step", 0);
+        List<FaultVariant> resets = usable(application, FaultType.RESET_CONNECTION::equals);
+        List<FaultVariant> choices = resets.isEmpty() ? usable(application, AFTER_EVENTS::contains) : resets;
+        if (choices.isEmpty()) {
+            return after;
+        }
+        FaultVariant variant = draw.oneOf("variant", choices);
+        NodeTarget node = draw.oneOf("node", catalog.allowed(variant.type(), application));
+        return addAfterEventOfOther(
+                variant, draw, node, after.plus(sample(draw, "gap", 0.3, 1.5)), sample(draw, "lasts", 0.05, 0.8));
+    }
+
+    /** Adds a trigger that hits the node, or else the peer of the emitting node, and returns the end of its faults. */
+    private Duration addAfterEventOfOther(
+            FaultVariant variant, KeyedDraw draw, NodeTarget node, Duration at, Duration lasts) {
+        boolean hitsPeer = mayHitPeer(variant.type()) && draw.happens("peer", ON_PEER);
+        // the only node of its kind may also be the only one that emits the event
+        List<NodeTarget> watched = application.stream()
+                .filter(other -> hitsPeer || !other.equals(node) || kindOf(node).size() == 1)
+                .toList();
+        List<NodeTarget> ends =
+                variant.type() != FaultType.PARTITION ? List.of() : hitsPeer ? List.of(Trigger.SELF) : service;
+        List<Fault> inject = inject(variant, draw, hitsPeer ? Trigger.PEER : node, ends, Duration.ZERO, lasts);
+        StepType event = draw.oneOf("event", events());
+        // the other node reacts a few messages later
+        Duration delay = draw.happens("at once", HALF)
+                ? Duration.ZERO
+                : times.delayScale().sample(draw, "delay", 0.1, 4);
+        Duration armed = sample(draw, "armed", 1, 3);
+        int firings = variant.type() == FaultType.RESET_CONNECTION ? MAX_RESETS : 1;
+        faults.add(new Trigger(event.point(), event.name(), watched, at, armed, 1, firings, delay, inject));
+        return at.plus(armed).plus(delay).plus(lasts);
+    }
+
+    /** A peer can be any node, but clients get no faults, and the service is spared the loss of unsynced writes. */
+    private boolean mayHitPeer(FaultType type) {
+        return type != FaultType.CRASH
+                && catalog.deployment().cluster().clients() == 0
+                && catalog.allowsAtOnce(type, List.of(Trigger.PEER));
     }
 
     /** Returns the variants of the most specific choice that the fault model allows. */

@@ -58,6 +58,7 @@ public final class FaultCatalog {
     private final double toleratedDrift;
     private final boolean hasDatagrams;
     private final boolean limitsLinks;
+    private final boolean triggersOnPeers;
     private final boolean hasBothTransports;
     private final boolean usesSockets;
     private final boolean hasThreads;
@@ -117,6 +118,7 @@ public final class FaultCatalog {
         this.behaviours = new Behaviours(scenario.deployment().behaviours());
         this.toleratedDrift = ClockDrift.tolerated(scenario);
         this.hasDatagrams = scenario.network().ordering() == LinkOrdering.DATAGRAM;
+        this.triggersOnPeers = RuntimeFeature.GENERATED_PEER_TRIGGERS.isIn(scenario.effectiveRevision());
         this.limitsLinks = RuntimeFeature.GENERATED_LINK_LIMITS.isIn(scenario.effectiveRevision());
         this.hasBothTransports = limitsLinks && hasDatagrams && deployment.protocol() instanceof MixedTransports;
         this.usesSockets = usesSockets;
@@ -516,5 +518,10 @@ public final class FaultCatalog {
 
     static <T> List<T> concat(List<T> first, List<T> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Returns whether a fault that follows an application's event may hit another node. */
+    boolean triggersOnPeers() {
+        return triggersOnPeers;
     }
 }
