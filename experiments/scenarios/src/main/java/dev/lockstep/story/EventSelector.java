@@ -2,7 +2,10 @@ package dev.lockstep.story;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Telling.Weight;
@@ -10,6 +13,7 @@ import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +50,9 @@ final class EventSelector {
     private static final double CONFLICT_SCORE = MAJOR_SCORE + FAULT_BONUS / 2;
     /** The score of a membership change that determines a quorum of the violation, however old it is. */
     private static final double VOTER_CHANGE_SCORE = MAJOR_SCORE + 3 * SHARED_VALUE_BONUS;
+    /** The score of a fault after which a node of the violation emits nothing: above any other fault. */
+    private static final double SILENCING_FAULT_SCORE = MAJOR_SCORE + 2 * FAULT_BONUS;
+
     /** The penalty for each later major event. */
     private static final double AGE_PENALTY = 0.3;
 
@@ -119,13 +126,21 @@ final class EventSelector {
                 .filter(observed -> !scope.facts().keys().isEmpty() && sharedValues(observed) > 0)
                 .map(NotableEvents::kindOf)
                 .collect(Collectors.toSet());
+        Set<ObservedEvent> silencing = silencingFaults(notables, descriptions);
+        boolean hasViolatingEvent = notables.stream().anyMatch(this::isViolating);
+        Set<Object> laterKinds = new HashSet<>();
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = descriptions.get(i);
             boolean isOfApplication = observed.payload() instanceof ApplicationEvent;
+            // a node's last event of each name is the state that an invariant compares with, however old it is
+            boolean isLatest =
+                    isOfApplication && !isViolating(observed) && laterKinds.add(NotableEvents.kindOf(observed));
             // if the violation is about one message or token, the node's same events about others only distract
             if (description.weight() == Weight.DETAIL
                     || (isOfApplication
+                            && !(isLatest && hasViolatingEvent)
+                            && !isViolating(observed)
                             && sharedValues(observed) == 0
                             && relatedKinds.contains(NotableEvents.kindOf(observed)))) {
                 continue;
@@ -138,7 +153,8 @@ final class EventSelector {
             double agePenalty = isOfApplication
                     ? laterOfApplication.add(List.of(observed.node(), sharedValues(observed)), 1)
                     : AGE_PENALTY * age;
-            double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, agePenalty);
+            double score = score(observed, description) - (isLatest ? 0 : Math.min(MAX_AGE_PENALTY, agePenalty));
+            score = silencing.contains(observed) ? SILENCING_FAULT_SCORE : score;
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
                 double repetitionPenalty =
@@ -150,6 +166,28 @@ final class EventSelector {
         }
         addVoterChanges(candidates, notables);
         return chosen(candidates, limit);
+    }
+
+    /** Returns the first fault after the last application event of each node of the violation. */
+    private Set<ObservedEvent> silencingFaults(
+            List<ObservedEvent> events, List<EventFormatter.Description> descriptions) {
+        Set<ObservedEvent> faults = Sets.newIdentityHashSet();
+        Set<Integer> nodes = new HashSet<>();
+        ObservedEvent nextFault = null;
+        for (int i = events.size() - 1; i >= 0; i--) {
+            ObservedEvent observed = events.get(i);
+            boolean isFault = observed.payload() instanceof NodeLifecycle.Crashed
+                    || (observed.payload() instanceof FaultEvent.Began began && !(began.fault() instanceof Trigger));
+            if (isFault && descriptions.get(i).weight() != Weight.DETAIL) {
+                nextFault = observed;
+            } else if (observed.payload() instanceof ApplicationEvent
+                    && scope.names(observed.node())
+                    && nodes.add(observed.node())
+                    && nextFault != null) {
+                faults.add(nextFault);
+            }
+        }
+        return faults;
     }
 
     private void addVoterChanges(List<Candidate> candidates, List<ObservedEvent> events) {
@@ -174,12 +212,20 @@ final class EventSelector {
                 .values();
     }
 
-    /** Greedily picks the highest scores. Each pick lowers the score of other events of the same class and node. */
+    /**
+     * Greedily picks the highest scores. Each pick lowers the score of other events of the same class and node. Half of
+     * the sentences go to an application's events first, because many faults would otherwise displace them all.
+     */
     private static List<Candidate> chosen(List<Candidate> candidates, int limit) {
         List<Candidate> remaining = new ArrayList<>(candidates);
-        List<Candidate> chosen = new ArrayList<>();
+        List<Candidate> chosen = candidates.stream()
+                .filter(Candidate::isOfApplication)
+                .sorted(Comparator.comparingDouble(Candidate::score).reversed())
+                .limit(limit / 2)
+                .collect(Collectors.toCollection(ArrayList::new));
+        remaining.removeAll(chosen);
         Map<String, Integer> picks = new TreeMap<>();
-        for (int sentence = 0; sentence < limit; sentence++) {
+        for (int sentence = chosen.size(); sentence < limit; sentence++) {
             Candidate best = null;
             double bestScore = MIN_SCORE;
             for (Candidate candidate : remaining) {

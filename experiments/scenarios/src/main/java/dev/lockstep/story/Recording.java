@@ -23,6 +23,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.scenario.checks.ApplicationChecks;
 import dev.lockstep.state.Digests;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.trace.Dispatch;
@@ -286,7 +287,7 @@ public final class Recording {
 
     /** An application's own events explain more than its bytes, unless they have no part in the violation. */
     private Optional<ByteTrace> followBytes() {
-        boolean isApplication = scope().facts().keys().isEmpty()
+        boolean isApplication = (scope().facts().keys().isEmpty() || isOfApplicationCheck())
                 && recorder.notables().inOrder().stream()
                         .anyMatch(observed -> observed.payload() instanceof ApplicationEvent
                                 || observed.payload() instanceof AssertionEvent);
@@ -298,6 +299,13 @@ public final class Recording {
                                 .isStateVisible()
                 ? Optional.empty()
                 : Optional.ofNullable(ByteTrace.of(this));
+    }
+
+    /** The keys of such a violation are values of the application's events, not keys that clients have written. */
+    private boolean isOfApplicationCheck() {
+        return violation != null
+                && (cluster.clients() == 0
+                        || ApplicationChecks.names(scenario()).contains(violation.invariant()));
     }
 
     /** Returns the causal trace at its default length, without the {@link #details}. */

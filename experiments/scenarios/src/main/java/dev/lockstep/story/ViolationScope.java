@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.Longs;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.hosting.ApplicationEvent;
 import dev.lockstep.node.Message;
@@ -204,7 +205,13 @@ final class ViolationScope {
 
     private void read(Object event, Consumer<Subject> reader) {
         if (event instanceof ApplicationEvent named) {
-            named.fields().values().forEach(value -> reader.accept(new Subject(STRING, value)));
+            named.fields().forEach((field, value) -> {
+                reader.accept(new Subject(STRING, value));
+                Long number = Longs.tryParse(value);
+                if (number != null) {
+                    reader.accept(new Subject(kindOf(field), number));
+                }
+            });
             return;
         }
         Parts.leaves(event, (field, value) -> {
