@@ -1,5 +1,6 @@
 package dev.lockstep.zoo;
 
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
@@ -18,12 +19,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code lockstep explore} does with the name of a protocol. */
-record Exploring(StrategyName strategy) implements Strategy {
+/** What {@code lockstep explore} does with the name of a protocol, optionally without one family of runs. */
+record Exploring(StrategyName strategy, @Nullable RunFamily omitted) implements Strategy {
+
+    Exploring(StrategyName strategy) {
+        this(strategy, null);
+    }
 
     @Override
     public String name() {
-        return strategy.name().toLowerCase(Locale.ROOT);
+        return (strategy + (omitted == null ? "" : "-without-" + omitted)).toLowerCase(Locale.ROOT);
     }
 
     @Override
@@ -41,7 +46,7 @@ record Exploring(StrategyName strategy) implements Strategy {
                                 .contains(strategy)
                         ? List.of()
                         : null);
-        return new Session(plan, budget, stopsAtFailure).run();
+        return new Session(plan, omitted, budget, stopsAtFailure).run();
     }
 
     /** Counts the CPU time of the runs and that of planning them, but not that of the compiler or of other mutants. */
@@ -54,8 +59,8 @@ record Exploring(StrategyName strategy) implements Strategy {
         private @Nullable Thread worker;
         private long workerNanos;
 
-        Session(HuntPlan plan, Hunt.Budget budget, boolean stopsAtFailure) {
-            this.hunter = Hunter.of(plan, Trail.NONE, this);
+        Session(HuntPlan plan, @Nullable RunFamily omitted, Hunt.Budget budget, boolean stopsAtFailure) {
+            this.hunter = Hunter.without(omitted, plan, this);
             this.budget = budget;
             this.stopsAtFailure = stopsAtFailure;
         }

@@ -1,5 +1,8 @@
 package dev.lockstep.zoo;
 
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import java.io.IOException;
@@ -30,6 +33,19 @@ record Species(String protocol, List<Habitat> habitats, List<Mutant> mutants) {
     /** The whole zoo. */
     static List<Species> all() {
         return PROTOCOLS.stream().map(Species::read).toList();
+    }
+
+    /** The protocols that have a file {@code PROTOCOL.yaml} in a directory, with its mutants instead of their own. */
+    static List<Species> in(Path directory) throws IOException {
+        List<Species> found = new ArrayList<>();
+        for (String protocol : PROTOCOLS) {
+            Path file = directory.resolve(protocol + ".yaml");
+            if (Files.exists(file)) {
+                JsonNode tree = LockstepMapper.yaml().readTree(Files.readString(file));
+                found.add(new Species(protocol, read(protocol).habitats, list(tree, "mutants", Mutant.class)));
+            }
+        }
+        return found;
     }
 
     private static Species read(String protocol) {

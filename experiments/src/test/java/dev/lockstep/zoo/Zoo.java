@@ -1,5 +1,7 @@
 package dev.lockstep.zoo;
 
+import java.nio.file.Files;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.scenario.Violation;
@@ -31,8 +33,11 @@ public final class Zoo implements Callable<Integer> {
     @Option(names = "--only", description = "those mutants of which protocol/name has a part that matches this")
     private Pattern only = Pattern.compile("");
 
-    @Option(names = "--strategy", split = ",", description = "ways of searching: seeds, or those of lockstep explore")
+    @Option(names = "--strategy", split = ",", description = "ways of searching: seeds, those of lockstep explore, or guided-without-FAMILY")
     private List<String> strategies = List.of("seeds");
+
+    @Option(names = "--mutants", paramLabel = "DIR", description = "read the mutants from DIR/PROTOCOL.yaml instead of the built-in ones")
+    private @Nullable Path mutants;
 
     @Option(names = "--seeds", description = "most runs for one mutant")
     private int seeds = 10_000;
@@ -78,9 +83,16 @@ public final class Zoo implements Callable<Integer> {
         }
     }
 
+    private List<Species> species() throws IOException {
+        return mutants == null ? Species.all() : Species.in(mutants);
+    }
+
     private void requireKnown() {
         try {
             strategies.forEach(Strategies::named);
+            if (mutants != null && !Files.isDirectory(mutants)) {
+                throw new IllegalArgumentException("mutants=" + mutants + " must be a directory");
+            }
             if (file != null) {
                 PageFile.requireKnownFormat(file);
             }
@@ -91,7 +103,7 @@ public final class Zoo implements Callable<Integer> {
 
     private int correct(PrintWriter out, ExecutorService pool) throws Exception {
         List<Future<List<String>>> alarms = new ArrayList<>();
-        List<Species> chosen = Species.all().stream()
+        List<Species> chosen = species().stream()
                 .filter(species -> only.matcher(species.protocol() + "/").find())
                 .filter(species -> !species.mutants().isEmpty())
                 .toList();
@@ -119,7 +131,7 @@ public final class Zoo implements Callable<Integer> {
         Hunt.Budget budget = new Hunt.Budget(seeds, cpuSeconds, shrinkingRuns, firstSeed);
         Results results = new Results(strategies);
         List<Future<?>> hunts = new ArrayList<>();
-        for (Species species : Species.all()) {
+        for (Species species : species()) {
             for (Mutant mutant : species.mutants()) {
                 String name = species.protocol() + "/" + mutant.name();
                 if (!only.matcher(name).find()) {

@@ -1,5 +1,12 @@
 package dev.lockstep.explore;
 
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.lockstep.host.Observer;
+import java.util.stream.Stream;
+import dev.lockstep.explore.generate.Trials;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -28,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * later runs.
  */
 final class CoverageRunner {
+
+    private static final List<CheckStatus> BY_SEVERITY = List.of(CheckStatus.NOT_RUN, CheckStatus.PASSED, CheckStatus.UNDECIDED, CheckStatus.FAILED);
 
     private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
     private final BooleanSupplier isOver;
@@ -75,6 +85,17 @@ final class CoverageRunner {
                             + " failed, but not when its faults and operations were repeated; the system may be nondeterministic: "
                             + violation.detail()));
             return new Finished(tried, states, all, coverage, fingerprint);
+        }
+
+        /** Returns this run with the cost and the failure of one that prolongs it, and the more severe outcome of each check. */
+        private Finished followedBy(Finished next) {
+            Map<String, CheckResult> merged = new LinkedHashMap<>();
+            Comparator<CheckResult> bySeverity = Comparator.comparingInt(check -> BY_SEVERITY.indexOf(check.status()));
+            Stream.concat(checks.stream(), next.checks.stream())
+                    .forEach(check -> merged.merge(check.name(), check, BinaryOperator.maxBy(bySeverity)));
+            Tried both = new Tried(tried.scenario(), tried.seed(), tried.events() + next.tried.events(), next.tried.cpuSeconds(),
+                    tried.states(), tried.steps(), tried.effectiveFaults(), tried.sites(), next.tried.failure());
+            return new Finished(both, states, List.copyOf(merged.values()), coverage, fingerprint + next.fingerprint);
         }
 
         /** Returns whether a check is undecided for another reason than a known log line. */
@@ -200,19 +221,40 @@ final class CoverageRunner {
             return play(planned, planned.rounds(), protocol, watch);
         }
         RunMeter meter = new RunMeter(planned, protocol, watch, notes);
-        if (!mayEndEarly || !EarlyEnd.isAllowed(meter.runnable(), planned.seed())) {
-            return execute(meter, null);
-        }
-        EarlyEnd end = new EarlyEnd(meter.runnable());
-        Finished finished = execute(meter, end);
-        // a capsule replays the whole scenario, so a failure must be that of the whole run
-        return end.hasStopped() && !finished.hasPassed() ? execute(meter.repeating(planned), null) : finished;
+        return Trials.areIn(planned.scenario()) ? executeTrials(planned, meter) : executeUntilSettled(planned, meter);
     }
 
-    private Finished execute(RunMeter meter, @Nullable EarlyEnd end) {
-        Run run = Runner.prepare(meter.runnable(), meter.seed(), meter.observers(end));
+    /** Executes a run of episodes, and then those that prolong its stalls. Together they count as one run. */
+    private Finished executeTrials(PlannedRun planned, RunMeter meter) {
+        Trials trials = new Trials(meter.runnable(), planned.seed());
+        Finished finished = execute(meter, trials, run -> ProgressListener.NONE);
+        for (Scenario scenario : trials.prolonged(planned.scenario())) {
+            if (finished.tried().failure() == null) {
+                PlannedRun prolonged = new PlannedRun(scenario, planned.seed());
+                finished = finished.followedBy(executeUntilSettled(prolonged, meter.repeating(prolonged)));
+            }
+        }
+        return finished;
+    }
+
+    private Finished executeUntilSettled(PlannedRun planned, RunMeter meter) {
+        if (!mayEndEarly || !EarlyEnd.isAllowed(meter.runnable(), planned.seed())) {
+            return execute(meter);
+        }
+        EarlyEnd end = new EarlyEnd(meter.runnable());
+        Finished finished = execute(meter, end, end::stopping);
+        // a capsule replays the whole scenario, so a failure must be that of the whole run
+        return end.hasStopped() && !finished.hasPassed() ? execute(meter.repeating(planned)) : finished;
+    }
+
+    private Finished execute(RunMeter meter) {
+        return execute(meter, null, run -> ProgressListener.NONE);
+    }
+
+    private Finished execute(RunMeter meter, @Nullable Observer observer, Function<Run, ProgressListener> stopping) {
+        Run run = Runner.prepare(meter.runnable(), meter.seed(), meter.observers(observer));
         ProgressListener progress = ProgressListener.both(
-                run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
+                run.stoppingWhen(isOver), stopping.apply(run));
         meter.watch(run);
         Run.Checked checked = run.check(progress);
         return meter.finish(checked.checks(), checked.violation().orElse(null));
@@ -240,7 +282,7 @@ final class CoverageRunner {
                         .duration(recorded.duration())
                         .unvalidated(),
                 planned.seed());
-        Finished repeated = execute(meter.repeating(repeat), null);
+        Finished repeated = execute(meter.repeating(repeat));
         return violation != null && repeated.tried().failure() == null ? repeated.withLost(violation) : repeated;
     }
 }

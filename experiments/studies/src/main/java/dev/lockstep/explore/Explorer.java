@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.scenario.syntax.TimeOverflow;
@@ -29,8 +30,8 @@ final class Explorer implements Hunter {
     private final @Nullable RemoteRunner remote;
     private volatile boolean isStopped;
 
-    /** Creates an explorer that resumes from {@code before}. */
-    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener) {
+    /** Creates an explorer that resumes from {@code before}. A guided search leaves out the family {@code omitted}. */
+    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener, @Nullable RunFamily omitted) {
         this.plan = plan;
 
         this.listener = listener;
@@ -43,7 +44,7 @@ final class Explorer implements Hunter {
                         plan.scenario(),
                         plan.pins(),
                         corpus,
-                        before.hunt().coverage().combinationsOf(runner.codeHash()));
+                        before.hunt().coverage().combinationsOf(runner.codeHash()), omitted);
     }
 
     @Override

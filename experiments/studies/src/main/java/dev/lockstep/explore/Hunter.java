@@ -1,5 +1,7 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.exhaustive.OrderSearch;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.sweep.RunPlace;
@@ -31,7 +33,13 @@ public interface Hunter {
     static Hunter of(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener) {
         return plan.strategy() == StrategyName.EXHAUSTIVE
                 ? new OrderSearch(plan, listener)
-                : new Explorer(plan, before, corpus, place, listener);
+                : new Explorer(plan, before, corpus, place, listener, null);
+    }
+
+    /** Returns a hunter whose guided search leaves out a family of runs, or none if it is null, to measure what the family adds. */
+    @Internal
+    static Hunter without(@Nullable RunFamily omitted, HuntPlan plan, HuntListener listener) {
+        return new Explorer(plan, Trail.NONE, CorpusStore.NONE, null, listener, omitted);
     }
 
     /** Explores until no runs are left or the budget expires. */

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
@@ -40,11 +41,11 @@ public enum StrategyName {
 
     /** Returns this strategy for a starting scenario and its pinned fields. */
     public Strategy on(Scenario base, Pins pins) {
-        return on(base, pins, CorpusStore.NONE, null);
+        return on(base, pins, CorpusStore.NONE, null, null);
     }
 
-    /** Returns this strategy with a store for its corpus, and the enumeration from which to resume. */
-    Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before) {
+    /** Returns this strategy with a store for its corpus, and the enumeration from which to resume. {@link #GUIDED} leaves out {@code omitted}. */
+    Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before, @Nullable RunFamily omitted) {
         // controllers are fitted to each generated run, which a pin would undo
         Scenario controlled = all.only("controllers").applyTo(given, given);
         // so is an upgrade
@@ -63,7 +64,7 @@ public enum StrategyName {
             case PRIORITIES -> new SwarmStrategy(clusters, true);
             case SHORT ->
                 new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
-            case GUIDED -> new GuidedStrategy(clusters, guidedFamilies(clusters), store, before);
+            case GUIDED -> new GuidedStrategy(clusters, guidedFamilies(clusters, omitted), store, before);
             case ROUNDS -> {
                 new RoundsPlanner(clusters).obstacle().ifPresent(reason -> {
                     throw new InvalidInputException(
@@ -80,7 +81,7 @@ public enum StrategyName {
         };
     }
 
-    private static Set<RunFamily> guidedFamilies(ClusterGenerator clusters) {
+    private static Set<RunFamily> guidedFamilies(ClusterGenerator clusters, @Nullable RunFamily omitted) {
         Set<RunFamily> families = EnumSet.of(RunFamily.LONG, RunFamily.MUTATED);
         // the long runs of an application are short, and are the ones that aim at it
         if (!clusters.hasApplication()) {
@@ -93,6 +94,10 @@ public enum StrategyName {
         if (!clusters.hasPinnedFaults() && new EquivocationStrategy(clusters).isPossible()) {
             families.add(RunFamily.EQUIVOCATION);
         }
+        if (new EpisodeStrategy(clusters).isPossible()) {
+            families.add(RunFamily.EPISODES);
+        }
+        families.remove(omitted);
         return families;
     }
 

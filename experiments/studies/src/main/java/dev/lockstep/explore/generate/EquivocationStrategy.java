@@ -1,5 +1,8 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.PlannedRun;
@@ -91,7 +94,11 @@ public final class EquivocationStrategy implements Strategy {
         if (isSafetyOnly || catalog.hasDatagrams()) {
             faults.add(new LinkFault.RoundPartitions(Duration.ZERO, healAt, correct));
         }
-        faults.addAll(restarts(draw, correct, times));
+        List<Fault> restarts = restarts(draw, correct, times);
+        faults.addAll(restarts);
+        if (restarts.isEmpty() && RuntimeFeature.EQUIVOCATION_RESTARTS_AFTER_SYNC.isIn(cluster.effectiveRevision()) && draw.happens("restarts after syncs", HALF)) {
+            faults.add(restartsAfterSyncs(draw, correct, times));
+        }
         faults.add(new Fault.Heal(healAt));
 
         FaultSchedule schedule =
@@ -124,6 +131,15 @@ public final class EquivocationStrategy implements Strategy {
             }
         }
         return faults;
+    }
+
+    /** A replica that has just stored a vote is back within the same round, where it must not vote differently. */
+    private static Fault restartsAfterSyncs(KeyedDraw draw, List<NodeTarget> correct, FaultTiming times) {
+        // long enough for the sync to complete, and for the messages that waited for it to leave
+        Duration delay = Duration.ofNanos((long) (4 * times.syncNanos() + 2 * correct.size() * times.messageNanos())).truncatedTo(ChronoUnit.MICROS);
+        Fault crash = FaultCatalog.crash(Trigger.SELF, Duration.ZERO, times.delayScale().sample(draw, "down after sync", 0.05, 1), DiskFate.KEEP);
+        int nth = draw.oneOf("syncs per restart", List.of(2, 5, 11));
+        return new Trigger(TriggerPoint.SYNC, null, correct, Duration.ZERO, times.healAt(), nth, 2 * RESTARTS, delay, List.of(crash));
     }
 
     private static List<Fault> restarts(KeyedDraw draw, List<NodeTarget> correct, FaultTiming times) {

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.guided;
 
+import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
@@ -59,6 +60,7 @@ public final class GuidedStrategy implements Strategy {
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
     private final EquivocationStrategy equivocation;
+    private final EpisodeStrategy episodes;
     private final RoundsPlanner rounds;
     private final Pins pins;
     private final Corpus corpus;
@@ -89,6 +91,7 @@ public final class GuidedStrategy implements Strategy {
         this.families = families;
         this.swarm = new SwarmStrategy(clusters, false);
         this.equivocation = new EquivocationStrategy(clusters);
+        this.episodes = new EpisodeStrategy(clusters);
         this.rounds = new RoundsPlanner(clusters);
 
         this.pins = clusters.pins();
@@ -123,6 +126,7 @@ public final class GuidedStrategy implements Strategy {
                 clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
             case ROUNDS -> rounds.draft(seed);
             case EQUIVOCATION -> equivocation.draft(seed);
+            case EPISODES -> Draft.of(() -> new PlannedRun(episodes.scenario(seed, steps.keySet()), seed));
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
                 Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
@@ -155,7 +159,7 @@ public final class GuidedStrategy implements Strategy {
 
     private void learn(RunFamily family, long seed, Tried tried) {
         rounds.learn(tried);
-        if (family == RunFamily.ROUNDS || family == RunFamily.EQUIVOCATION) {
+        if (family == RunFamily.ROUNDS || family == RunFamily.EQUIVOCATION || family == RunFamily.EPISODES) {
             // the faults of such a run fit only its own timing, so it is no parent of mutants
             scheduler.record(family, tried.events(), 0);
             return;

@@ -14,7 +14,10 @@ public enum RunFamily {
     /** Runs whose faults are paced by the progress of the cluster. */
     ROUNDS(3),
     /** Runs with equivocation, and partitions that change with each round. They earn no yield, and get about 70 % of the budget. */
-    EQUIVOCATION(25);
+    EQUIVOCATION(25),
+
+    /** Runs that test liveness several times, and prolong a stall. They earn no yield, and get about a quarter of the budget. */
+    EPISODES(4);
 
     /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
     final double priority;
