@@ -1,5 +1,8 @@
 package dev.lockstep.zoo;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,6 +43,16 @@ class ZooTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aDirectoryReplacesTheMutants(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("pbft.yaml"), "mutants: [{name: own, fault: f, known: k, edits: [{in: pbft/Replica, replace: a, by: b}]}]");
+
+        assertThat(Species.in(directory)).singleElement().satisfies(species -> {
+            assertThat(species.mutants()).extracting(Mutant::name).containsExactly("own");
+            assertThat(species.habitats()).isEqualTo(species("pbft").habitats());
+        });
     }
 
     @Test

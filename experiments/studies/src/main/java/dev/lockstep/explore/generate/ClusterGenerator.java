@@ -151,8 +151,8 @@ public final class ClusterGenerator {
         return isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0);
     }
 
-    /** Returns the smallest size that tolerates a fault or, if that is odd, sometimes the next one. It has several clients. */
-    Cluster smallestSize(KeyedDraw draw) {
+    /** Returns the smallest size that tolerates a fault or, if that is odd and an even one is preferred, the next. It has several clients. */
+    Cluster smallestSize(KeyedDraw draw, boolean prefersEven) {
         List<Cluster> sizes = allowed(groupSizes, draw.oneOf("clients", List.of(2, 2, 3))).stream()
                 .distinct()
                 .toList();
@@ -160,7 +160,7 @@ public final class ClusterGenerator {
             return sizes.isEmpty() ? base.cluster() : sizes.get(0);
         }
         boolean isOdd = sizes.get(0).replicas() / base.groups() % 2 == 1;
-        return sizes.get(isOdd && draw.happens("larger", 0.3) ? 1 : 0);
+        return sizes.get(isOdd && prefersEven ? 1 : 0);
     }
 
     /** Like {@link #cluster(KeyedDraw, Cluster)}, but some runs get an extreme size or extreme options. */

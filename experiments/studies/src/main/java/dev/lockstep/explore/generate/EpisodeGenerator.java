@@ -1,5 +1,10 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.data.DurationDistribution;
+import java.util.function.Predicate;
+import java.util.SortedMap;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -18,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +39,8 @@ final class EpisodeGenerator {
     private static final int EPISODES = 6;
     private static final int TRIAL_TIMEOUTS = 3;
     private static final int MEAN_EPISODE_TIMEOUTS = 6;
+    private static final int FAILOVER_TIMEOUTS = 4;
+    private static final int FAILOVER_ACTIONS = 24;
     private static final int ACTION_ATTEMPTS = 20;
     private static final int VALUE_BYTES = 20;
     private static final double HALF = 0.5;
@@ -41,6 +49,7 @@ final class EpisodeGenerator {
     private final FaultCatalog catalog;
     private final Deployment<?> group;
     private final List<NodeTarget> replicas;
+    private final SortedMap<StepType, Integer> steps;
     private final List<String> messageTypes;
     private final Duration timeout;
     private final FaultTiming times;
@@ -58,12 +67,13 @@ final class EpisodeGenerator {
         Fault during(Duration at, Duration lasts);
     }
 
-    EpisodeGenerator(KeyedDraw run, FaultModel model, FaultCatalog catalog, List<String> messageTypes) {
+    EpisodeGenerator(KeyedDraw run, FaultModel model, FaultCatalog catalog, SortedMap<StepType, Integer> steps) {
         this.run = run;
         this.catalog = catalog;
         this.group = catalog.deployment();
         this.replicas = IsolationGenerator.nodes(0, group.cluster().replicas());
-        this.messageTypes = messageTypes;
+        this.messageTypes = TriggerGenerator.messageTypes(steps.keySet());
+this.steps = steps;
         this.timeout = TimeoutScale.of(group).longest();
         this.times = FaultTiming.of(
                 model.scenario(), model.environment(), timeout.multipliedBy(EPISODES * MEAN_EPISODE_TIMEOUTS));
@@ -80,6 +90,10 @@ final class EpisodeGenerator {
         if (isBft && leader != null && run.happens("Byzantine leader", 0.75)) {
             // a second trial would compromise a second replica
             trial(run, byzantine(run, NodeTarget.role(leader)));
+        } else if (leader != null && isContested(run, group)) {
+            // earlier actions would leave few members to disagree, so this too is a run of its own
+            contestedFailover(NodeTarget.role(leader));
+            trial(run, run.happens("healthy trial", HALF) ? null : outage(run));
         } else {
             NodeTarget faulty = run.happens("first replica", HALF) ? replicas.get(0) : run.oneOf("faulty", replicas);
             for (int i = 0; i < EPISODES; i++) {
@@ -144,9 +158,8 @@ final class EpisodeGenerator {
                     down,
                     draw.oneOf("disk", DiskStalls.SURVIVABLE_FATES)));
         }
-        // an action may remove the server of a client that has a timeout
-        if (group.survivesRandomActions() && !group.clientsGiveUp() && isOn("actions", 0.6, draw, 0.7)) {
-            act(draw, draw.happens("in flight", 0.4) ? now.minus(Comparators.min(hops(draw, "lead"), timeout)) : now);
+        if (isAdministrable(run, group) && isOn("actions", 0.6, draw, 0.7)) {
+            act(draw, draw.happens("in flight", 0.4) ? now.minus(Comparators.min(hops(draw, "lead"), timeout)) : now, kind -> run.happens("allows " + kind.getSimpleName(), HALF));
         }
         if (draw.happens("new mix", 0.4)) {
             readFraction = draw.oneOf("reads", List.of(0.0, HALF, 1.0, 1.0));
@@ -154,17 +167,54 @@ final class EpisodeGenerator {
         advance(lasts, readFraction);
     }
 
+    /**
+     * Isolates the leader during a series of actions, so that it and its successor begin different ones. A follower misses
+     * the routine messages: it can elect the successor, but does not help it to complete its takeover.
+     */
+    private void contestedFailover(NodeTarget leader) {
+        Duration lasts = timeout.multipliedBy(FAILOVER_TIMEOUTS);
+        faults.add(new LinkFault.Isolate(leader, now, lasts));
+        List<NodeTarget> lagging = List.of(NodeTarget.role("follower"));
+        for (String type : routineMessageTypes()) {
+            faults.add(catalog.hasDatagrams()
+                    ? new LinkFault.DropMessages(type, now, lasts, replicas, lagging, 1)
+                    : new LinkFault.DelayMessages(type, now, lasts, replicas, lagging, DurationDistribution.constant(timeout), 1));
+        }
+        for (int i = 0; i < FAILOVER_ACTIONS; i++) {
+            // denser at first, while the isolated leader still accepts them
+            Duration after = Duration.ofMillis(lasts.toMillis() * i * i / (FAILOVER_ACTIONS * FAILOVER_ACTIONS));
+            act(part(run, "contested", i), now.plus(after), kind -> true);
+        }
+        advance(lasts, HALF);
+    }
+
+    /** Returns the types that were sent at least half as often as the most frequent one. */
+    private List<String> routineMessageTypes() {
+        ToIntFunction<String> sent = type -> steps.getOrDefault(new StepType(TriggerPoint.SEND, type), 0);
+        int most = messageTypes.stream().mapToInt(sent).max().orElse(0);
+        return messageTypes.stream().filter(type -> 2L * sent.applyAsInt(type) >= most).toList();
+    }
+
+    /** Returns whether a run is a single failover amid administrative actions. */
+    static boolean isContested(KeyedDraw run, Deployment<?> group) {
+        return run.happens("contested failover", HALF) && group.roles().leaderRole() != null && isAdministrable(run, group);
+    }
+
+    /** An action may remove the server of a client that has a timeout. */
+    private static boolean isAdministrable(KeyedDraw run, Deployment<?> group) {
+        return group.survivesRandomActions() && !group.clientsGiveUp() && group.randomAction(run) != null;
+    }
+
     /** Swarm testing: a feature occurs only in some runs, and there in some scenes. */
     private boolean isOn(String feature, double ofRuns, KeyedDraw scene, double ofScenes) {
         return run.happens("episodes with " + feature, ofRuns) && scene.happens(feature, ofScenes);
     }
 
-    /** Adds an action of one of the classes that this run allows. */
-    private void act(KeyedDraw draw, Duration at) {
+    private void act(KeyedDraw draw, Duration at, Predicate<Class<?>> isAllowed) {
         IntStream.range(0, ACTION_ATTEMPTS)
                 .mapToObj(attempt -> group.randomAction(part(draw, "action", attempt)))
                 .filter(action -> action != null
-                        && run.happens("allows " + action.getClass().getSimpleName(), HALF))
+                        && isAllowed.test(action.getClass()))
                 .findFirst()
                 .ifPresent(action -> actions.add(new ScheduledAction(at, action)));
     }
@@ -235,7 +285,7 @@ final class EpisodeGenerator {
         return times.delayScale().sample(draw, purpose, 0.2, 4);
     }
 
-    private static KeyedDraw part(KeyedDraw whole, String kind, int number) {
+    static KeyedDraw part(KeyedDraw whole, String kind, int number) {
         return new KeyedDraw(whole.bits(kind), "explore", kind, number);
     }
 }

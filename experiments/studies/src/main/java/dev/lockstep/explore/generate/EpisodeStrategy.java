@@ -1,5 +1,9 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Deployment;
+import java.util.Collections;
+import java.util.SortedMap;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
@@ -17,6 +21,8 @@ import java.util.Set;
  */
 @Internal
 public final class EpisodeStrategy {
+
+    private static final int CLUSTER_ATTEMPTS = 4;
 
     private final ClusterGenerator clusters;
 
@@ -40,16 +46,16 @@ public final class EpisodeStrategy {
 
     /** Returns a scenario that needs no feedback from earlier runs. Requires {@link #isPossible}. */
     public Scenario scenario(long seed) {
-        return scenario(seed, Set.of());
+        return scenario(seed, Collections.emptySortedMap());
     }
 
-    /** Returns a scenario that may also drop the types of message that occur in these steps. */
-    public Scenario scenario(long seed, Set<StepType> steps) {
+    /** Returns a scenario that may also drop the types of message among these step counts of earlier runs. */
+    public Scenario scenario(long seed, SortedMap<StepType, Integer> steps) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Scenario cluster = clusters.cluster(draw, clusters.smallestSize(draw));
+        Scenario cluster = EpisodeGenerator.isContested(draw, FocusGroup.alone(clusters.idle())) ? contestedCluster(draw) : clusters.cluster(draw, clusters.smallestSize(draw, draw.happens("even", 0.3)));
         FaultModel model = new FaultModel(cluster);
         FaultCatalog catalog = clusters.catalogs().of(cluster);
-        EpisodeGenerator episodes = new EpisodeGenerator(draw, model, catalog, TriggerGenerator.messageTypes(steps));
+        EpisodeGenerator episodes = new EpisodeGenerator(draw, model, catalog, steps);
         FaultSchedule schedule = FocusGroup.of(draw, cluster).place(episodes.generate());
         Scenario scenario = new RecoveryPhase(
                         clusters, catalog, seed, model, schedule, episodes.times(), Ending.SAFETY_ONLY)
@@ -57,6 +63,18 @@ public final class EpisodeStrategy {
         return mayProlong(scenario, model)
                 ? scenario.toBuilder().description(Trials.DESCRIPTION).build()
                 : scenario;
+    }
+
+    /** Prefers an even number of replicas that all vote, because each half is then one change away from being a quorum. */
+    private Scenario contestedCluster(KeyedDraw draw) {
+        Cluster size = clusters.smallestSize(draw, true);
+        for (int attempt = 1; ; attempt++) {
+            Scenario cluster = clusters.cluster(EpisodeGenerator.part(draw, "cluster", attempt), size);
+            Deployment<?> group = FocusGroup.alone(cluster);
+            if (attempt == CLUSTER_ATTEMPTS || (2 * group.quorum() > group.cluster().replicas() && !group.clientsGiveUp())) {
+                return cluster;
+            }
+        }
     }
 
     /** Prolonging adds a liveness check and removes the later actions, which must not undo a pin. */

@@ -56,6 +56,8 @@ public final class GuidedStrategy implements Strategy {
     /** The priority of rounds if no visible state can guide the other families. It gives them about nine tenths of the events. */
     private static final double ROUNDS_OF_SERVERS = 80;
 
+    private static final int FADING_RUNS = 32;
+
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
@@ -75,6 +77,9 @@ public final class GuidedStrategy implements Strategy {
 
     /** The same for long runs. */
     private SortedMap<StepType, Integer> longSteps = shortSteps;
+
+    /** A fading sum over the runs of episodes, which shows which types are frequent under a light load. */
+    private SortedMap<StepType, Integer> episodeSteps = shortSteps;
 
     /**
      * Creates the strategy for one exploration.
@@ -118,7 +123,7 @@ public final class GuidedStrategy implements Strategy {
 
     private Draft draft(RunFamily family, long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
-        SortedMap<StepType, Integer> steps = family == RunFamily.LONG ? longSteps : shortSteps;
+        SortedMap<StepType, Integer> steps = switch (family) { case LONG -> longSteps; case EPISODES -> episodeSteps; default -> shortSteps; };
         return switch (family) {
             case ENUMERATED -> Objects.requireNonNull(enumeration).next(seed, steps);
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
@@ -126,7 +131,7 @@ public final class GuidedStrategy implements Strategy {
                 clusters.hasApplication() ? swarm.draft(seed, steps) : Draft.of(() -> longRun(draw, seed, steps));
             case ROUNDS -> rounds.draft(seed);
             case EQUIVOCATION -> equivocation.draft(seed);
-            case EPISODES -> Draft.of(() -> new PlannedRun(episodes.scenario(seed, steps.keySet()), seed));
+            case EPISODES -> Draft.of(() -> new PlannedRun(episodes.scenario(seed, steps), seed));
             case MUTATED -> {
                 Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
                 Draft instead = draft(clusters.hasApplication() ? RunFamily.LONG : RunFamily.SHORT, seed);
@@ -159,6 +164,12 @@ public final class GuidedStrategy implements Strategy {
 
     private void learn(RunFamily family, long seed, Tried tried) {
         rounds.learn(tried);
+        if (family == RunFamily.EPISODES) {
+            SortedMap<StepType, Integer> sum = new TreeMap<>(episodeSteps);
+            sum.replaceAll((type, count) -> count - count / FADING_RUNS);
+            tried.steps().counts().forEach((type, count) -> sum.merge(type, count, Integer::sum));
+            episodeSteps = sum;
+        }
         if (family == RunFamily.ROUNDS || family == RunFamily.EQUIVOCATION || family == RunFamily.EPISODES) {
             // the faults of such a run fit only its own timing, so it is no parent of mutants
             scheduler.record(family, tried.events(), 0);

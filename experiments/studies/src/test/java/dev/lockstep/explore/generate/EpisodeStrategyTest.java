@@ -1,5 +1,8 @@
 package dev.lockstep.explore.generate;
 
+import dev.lockstep.explore.Explorations;
+import dev.lockstep.explore.Hunt;
+import dev.lockstep.explore.StrategyName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.explore.Pins;
@@ -40,6 +43,22 @@ public class EpisodeStrategyTest {
                 .extracting(Violation::invariant)
                 .containsExactly("liveness");
         assertThat(Trials.areIn(prolonged.get(0))).isFalse();
+    }
+
+    @Test
+    void explorationReportsTheProlongedRun() {
+        Scenario scenario = withTrial("crash: {node: 0, at: 1001ms, restartAfter: 999ms}");
+
+        Hunt hunt = Explorations.run(Explorations.plan(scenario, Pins.NONE, StrategyName.RANDOM, 1));
+
+        assertThat(hunt.runs()).isOne();
+        assertThat(hunt.findings()).singleElement().satisfies(finding ->
+            assertThat(Runner.run(finding.capsule().resolvedScenario(), 1).violations()).extracting(Violation::invariant).containsExactly("liveness"));
+    }
+
+    @Test
+    void theGuidedSearchIncludesEpisodes() {
+        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 8))).anyMatch(Trials::areIn);
     }
 
     @Test
