@@ -1,6 +1,5 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
@@ -8,7 +7,7 @@ import dev.lockstep.explore.Hunter;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.StrategyName;
-import dev.lockstep.explore.Trail;
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.guided.RunFamily;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +15,8 @@ final class Strategies {
                     Stream.of(StrategyName.values())
                             .filter(name -> name != StrategyName.EXHAUSTIVE)
                             .map(Exploring::new),
- Stream.of(RunFamily.values()).map(family -> new Exploring(StrategyName.GUIDED, family))).<Strategy>flatMap(some -> some)
+                    Stream.of(RunFamily.values()).map(family -> new Exploring(StrategyName.GUIDED, family)))
+            .<Strategy>flatMap(some -> some)
             .toList();
 
     private Strategies() {}

@@ -1,11 +1,11 @@
 package dev.lockstep.zoo;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.scenario.Violation;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +33,16 @@ public final class Zoo implements Callable<Integer> {
     @Option(names = "--only", description = "those mutants of which protocol/name has a part that matches this")
     private Pattern only = Pattern.compile("");
 
-    @Option(names = "--strategy", split = ",", description = "ways of searching: seeds, those of lockstep explore, or guided-without-FAMILY")
+    @Option(
+            names = "--strategy",
+            split = ",",
+            description = "ways of searching: seeds, those of lockstep explore, or guided-without-FAMILY")
     private List<String> strategies = List.of("seeds");
 
-    @Option(names = "--mutants", paramLabel = "DIR", description = "read the mutants from DIR/PROTOCOL.yaml instead of the built-in ones")
+    @Option(
+            names = "--mutants",
+            paramLabel = "DIR",
+            description = "read the mutants from DIR/PROTOCOL.yaml instead of the built-in ones")
     private @Nullable Path mutants;
 
     @Option(names = "--seeds", description = "most runs for one mutant")

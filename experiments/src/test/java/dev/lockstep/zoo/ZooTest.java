@@ -1,8 +1,5 @@
 package dev.lockstep.zoo;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,10 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +47,9 @@ class ZooTest {
 
     @Test
     void aDirectoryReplacesTheMutants(@TempDir Path directory) throws Exception {
-        Files.writeString(directory.resolve("pbft.yaml"), "mutants: [{name: own, fault: f, known: k, edits: [{in: pbft/Replica, replace: a, by: b}]}]");
+        Files.writeString(
+                directory.resolve("pbft.yaml"),
+                "mutants: [{name: own, fault: f, known: k, edits: [{in: pbft/Replica, replace: a, by: b}]}]");
 
         assertThat(Species.in(directory)).singleElement().satisfies(species -> {
             assertThat(species.mutants()).extracting(Mutant::name).containsExactly("own");

@@ -1,12 +1,5 @@
 package dev.lockstep.explore;
 
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.lockstep.host.Observer;
-import java.util.stream.Stream;
-import dev.lockstep.explore.generate.Trials;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -14,7 +7,9 @@ import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
 import dev.lockstep.execution.CountingThread;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.generate.EarlyEnd;
+import dev.lockstep.explore.generate.Trials;
 import dev.lockstep.explore.rounds.Rounds;
+import dev.lockstep.host.Observer;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.CheckResult;
@@ -30,13 +25,18 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.shrink.FailureShape;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoverageRunner {
 
-    private static final List<CheckStatus> BY_SEVERITY = List.of(CheckStatus.NOT_RUN, CheckStatus.PASSED, CheckStatus.UNDECIDED, CheckStatus.FAILED);
+    private static final List<CheckStatus> BY_SEVERITY =
+            List.of(CheckStatus.NOT_RUN, CheckStatus.PASSED, CheckStatus.UNDECIDED, CheckStatus.FAILED);
 
     private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
     private final BooleanSupplier isOver;
@@ -93,8 +94,16 @@ final class CoverageRunner {
             Comparator<CheckResult> bySeverity = Comparator.comparingInt(check -> BY_SEVERITY.indexOf(check.status()));
             Stream.concat(checks.stream(), next.checks.stream())
                     .forEach(check -> merged.merge(check.name(), check, BinaryOperator.maxBy(bySeverity)));
-            Tried both = new Tried(tried.scenario(), tried.seed(), tried.events() + next.tried.events(), next.tried.cpuSeconds(),
-                    tried.states(), tried.steps(), tried.effectiveFaults(), tried.sites(), next.tried.failure());
+            Tried both = new Tried(
+                    tried.scenario(),
+                    tried.seed(),
+                    tried.events() + next.tried.events(),
+                    next.tried.cpuSeconds(),
+                    tried.states(),
+                    tried.steps(),
+                    tried.effectiveFaults(),
+                    tried.sites(),
+                    next.tried.failure());
             return new Finished(both, states, List.copyOf(merged.values()), coverage, fingerprint + next.fingerprint);
         }
 
@@ -253,8 +262,7 @@ final class CoverageRunner {
 
     private Finished execute(RunMeter meter, @Nullable Observer observer, Function<Run, ProgressListener> stopping) {
         Run run = Runner.prepare(meter.runnable(), meter.seed(), meter.observers(observer));
-        ProgressListener progress = ProgressListener.both(
-                run.stoppingWhen(isOver), stopping.apply(run));
+        ProgressListener progress = ProgressListener.both(run.stoppingWhen(isOver), stopping.apply(run));
         meter.watch(run);
         Run.Checked checked = run.check(progress);
         return meter.finish(checked.checks(), checked.violation().orElse(null));

@@ -1,7 +1,7 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.scenario.syntax.TimeOverflow;
 import dev.lockstep.sweep.RunPlace;
@@ -31,7 +31,13 @@ final class Explorer implements Hunter {
     private volatile boolean isStopped;
 
     /** Creates an explorer that resumes from {@code before}. A guided search leaves out the family {@code omitted}. */
-    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener, @Nullable RunFamily omitted) {
+    Explorer(
+            HuntPlan plan,
+            Trail before,
+            CorpusStore corpus,
+            @Nullable RunPlace place,
+            HuntListener listener,
+            @Nullable RunFamily omitted) {
         this.plan = plan;
 
         this.listener = listener;
@@ -44,7 +50,8 @@ final class Explorer implements Hunter {
                         plan.scenario(),
                         plan.pins(),
                         corpus,
-                        before.hunt().coverage().combinationsOf(runner.codeHash()), omitted);
+                        before.hunt().coverage().combinationsOf(runner.codeHash()),
+                        omitted);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.node.Internal;
-import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.exhaustive.OrderSearch;
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.RunPlace;
 import org.jspecify.annotations.Nullable;
 

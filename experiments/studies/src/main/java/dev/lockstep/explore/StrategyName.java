@@ -1,9 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.explore.generate.EquivocationStrategy;
 import dev.lockstep.explore.generate.RoundsGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
@@ -45,7 +45,12 @@ public enum StrategyName {
     }
 
     /** Returns this strategy with a store for its corpus, and the enumeration from which to resume. {@link #GUIDED} leaves out {@code omitted}. */
-    Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before, @Nullable RunFamily omitted) {
+    Strategy on(
+            Scenario given,
+            Pins all,
+            CorpusStore store,
+            @Nullable CombinationCoverage before,
+            @Nullable RunFamily omitted) {
         // controllers are fitted to each generated run, which a pin would undo
         Scenario controlled = all.only("controllers").applyTo(given, given);
         // so is an upgrade

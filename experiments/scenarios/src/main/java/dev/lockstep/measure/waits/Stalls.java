@@ -56,7 +56,7 @@ public final class Stalls implements Invariant {
 
     @Override
     public String name() {
-        return "stalls";
+        return CoreLiveness.NAME;
     }
 
     @Override

@@ -1,17 +1,14 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.protocol.AdministrativeAction;
-import dev.lockstep.data.DurationDistribution;
-import java.util.function.Predicate;
-import java.util.SortedMap;
-import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.data.Comparators;
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.Deployment;
@@ -23,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,7 @@ final class EpisodeGenerator {
         this.group = catalog.deployment();
         this.replicas = IsolationGenerator.nodes(0, group.cluster().replicas());
         this.messageTypes = TriggerGenerator.messageTypes(steps.keySet());
-this.steps = steps;
+        this.steps = steps;
         this.timeout = TimeoutScale.of(group).longest();
         this.times = FaultTiming.of(
                 model.scenario(), model.environment(), timeout.multipliedBy(EPISODES * MEAN_EPISODE_TIMEOUTS));
@@ -159,7 +158,10 @@ this.steps = steps;
                     draw.oneOf("disk", DiskStalls.SURVIVABLE_FATES)));
         }
         if (isAdministrable(run, group) && isOn("actions", 0.6, draw, 0.7)) {
-            act(draw, draw.happens("in flight", 0.4) ? now.minus(Comparators.min(hops(draw, "lead"), timeout)) : now, kind -> run.happens("allows " + kind.getSimpleName(), HALF));
+            act(
+                    draw,
+                    draw.happens("in flight", 0.4) ? now.minus(Comparators.min(hops(draw, "lead"), timeout)) : now,
+                    kind -> run.happens("allows " + kind.getSimpleName(), HALF));
         }
         if (draw.happens("new mix", 0.4)) {
             readFraction = draw.oneOf("reads", List.of(0.0, HALF, 1.0, 1.0));
@@ -176,9 +178,11 @@ this.steps = steps;
         faults.add(new LinkFault.Isolate(leader, now, lasts));
         List<NodeTarget> lagging = List.of(NodeTarget.role("follower"));
         for (String type : routineMessageTypes()) {
-            faults.add(catalog.hasDatagrams()
-                    ? new LinkFault.DropMessages(type, now, lasts, replicas, lagging, 1)
-                    : new LinkFault.DelayMessages(type, now, lasts, replicas, lagging, DurationDistribution.constant(timeout), 1));
+            faults.add(
+                    catalog.hasDatagrams()
+                            ? new LinkFault.DropMessages(type, now, lasts, replicas, lagging, 1)
+                            : new LinkFault.DelayMessages(
+                                    type, now, lasts, replicas, lagging, DurationDistribution.constant(timeout), 1));
         }
         for (int i = 0; i < FAILOVER_ACTIONS; i++) {
             // denser at first, while the isolated leader still accepts them
@@ -192,12 +196,16 @@ this.steps = steps;
     private List<String> routineMessageTypes() {
         ToIntFunction<String> sent = type -> steps.getOrDefault(new StepType(TriggerPoint.SEND, type), 0);
         int most = messageTypes.stream().mapToInt(sent).max().orElse(0);
-        return messageTypes.stream().filter(type -> 2L * sent.applyAsInt(type) >= most).toList();
+        return messageTypes.stream()
+                .filter(type -> 2L * sent.applyAsInt(type) >= most)
+                .toList();
     }
 
     /** Returns whether a run is a single failover amid administrative actions. */
     static boolean isContested(KeyedDraw run, Deployment<?> group) {
-        return run.happens("contested failover", HALF) && group.roles().leaderRole() != null && isAdministrable(run, group);
+        return run.happens("contested failover", HALF)
+                && group.roles().leaderRole() != null
+                && isAdministrable(run, group);
     }
 
     /** An action may remove the server of a client that has a timeout. */
@@ -213,8 +221,7 @@ this.steps = steps;
     private void act(KeyedDraw draw, Duration at, Predicate<Class<?>> isAllowed) {
         IntStream.range(0, ACTION_ATTEMPTS)
                 .mapToObj(attempt -> group.randomAction(part(draw, "action", attempt)))
-                .filter(action -> action != null
-                        && isAllowed.test(action.getClass()))
+                .filter(action -> action != null && isAllowed.test(action.getClass()))
                 .findFirst()
                 .ifPresent(action -> actions.add(new ScheduledAction(at, action)));
     }

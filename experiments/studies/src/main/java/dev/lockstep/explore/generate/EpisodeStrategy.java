@@ -1,16 +1,15 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.Deployment;
-import java.util.Collections;
-import java.util.SortedMap;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;
-import java.util.Set;
+import java.util.Collections;
+import java.util.SortedMap;
 
 /**
  * Generates runs that test liveness several times. Other runs test it once, after a healing that also ends most stalls.
@@ -52,7 +51,9 @@ public final class EpisodeStrategy {
     /** Returns a scenario that may also drop the types of message among these step counts of earlier runs. */
     public Scenario scenario(long seed, SortedMap<StepType, Integer> steps) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Scenario cluster = EpisodeGenerator.isContested(draw, FocusGroup.alone(clusters.idle())) ? contestedCluster(draw) : clusters.cluster(draw, clusters.smallestSize(draw, draw.happens("even", 0.3)));
+        Scenario cluster = EpisodeGenerator.isContested(draw, FocusGroup.alone(clusters.idle()))
+                ? contestedCluster(draw)
+                : clusters.cluster(draw, clusters.smallestSize(draw, draw.happens("even", 0.3)));
         FaultModel model = new FaultModel(cluster);
         FaultCatalog catalog = clusters.catalogs().of(cluster);
         EpisodeGenerator episodes = new EpisodeGenerator(draw, model, catalog, steps);
@@ -71,7 +72,8 @@ public final class EpisodeStrategy {
         for (int attempt = 1; ; attempt++) {
             Scenario cluster = clusters.cluster(EpisodeGenerator.part(draw, "cluster", attempt), size);
             Deployment<?> group = FocusGroup.alone(cluster);
-            if (attempt == CLUSTER_ATTEMPTS || (2 * group.quorum() > group.cluster().replicas() && !group.clientsGiveUp())) {
+            if (attempt == CLUSTER_ATTEMPTS
+                    || (2 * group.quorum() > group.cluster().replicas() && !group.clientsGiveUp())) {
                 return cluster;
             }
         }

@@ -1,8 +1,5 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.fault.Trigger;
-import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.PlannedRun;
@@ -14,7 +11,10 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;
@@ -96,7 +96,9 @@ public final class EquivocationStrategy implements Strategy {
         }
         List<Fault> restarts = restarts(draw, correct, times);
         faults.addAll(restarts);
-        if (restarts.isEmpty() && RuntimeFeature.EQUIVOCATION_RESTARTS_AFTER_SYNC.isIn(cluster.effectiveRevision()) && draw.happens("restarts after syncs", HALF)) {
+        if (restarts.isEmpty()
+                && RuntimeFeature.EQUIVOCATION_RESTARTS_AFTER_SYNC.isIn(cluster.effectiveRevision())
+                && draw.happens("restarts after syncs", HALF)) {
             faults.add(restartsAfterSyncs(draw, correct, times));
         }
         faults.add(new Fault.Heal(healAt));
@@ -136,10 +138,24 @@ public final class EquivocationStrategy implements Strategy {
     /** A replica that has just stored a vote is back within the same round, where it must not vote differently. */
     private static Fault restartsAfterSyncs(KeyedDraw draw, List<NodeTarget> correct, FaultTiming times) {
         // long enough for the sync to complete, and for the messages that waited for it to leave
-        Duration delay = Duration.ofNanos((long) (4 * times.syncNanos() + 2 * correct.size() * times.messageNanos())).truncatedTo(ChronoUnit.MICROS);
-        Fault crash = FaultCatalog.crash(Trigger.SELF, Duration.ZERO, times.delayScale().sample(draw, "down after sync", 0.05, 1), DiskFate.KEEP);
+        Duration delay = Duration.ofNanos((long) (4 * times.syncNanos() + 2 * correct.size() * times.messageNanos()))
+                .truncatedTo(ChronoUnit.MICROS);
+        Fault crash = FaultCatalog.crash(
+                Trigger.SELF,
+                Duration.ZERO,
+                times.delayScale().sample(draw, "down after sync", 0.05, 1),
+                DiskFate.KEEP);
         int nth = draw.oneOf("syncs per restart", List.of(2, 5, 11));
-        return new Trigger(TriggerPoint.SYNC, null, correct, Duration.ZERO, times.healAt(), nth, 2 * RESTARTS, delay, List.of(crash));
+        return new Trigger(
+                TriggerPoint.SYNC,
+                null,
+                correct,
+                Duration.ZERO,
+                times.healAt(),
+                nth,
+                2 * RESTARTS,
+                delay,
+                List.of(crash));
     }
 
     private static List<Fault> restarts(KeyedDraw draw, List<NodeTarget> correct, FaultTiming times) {

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.guided;
 
-import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
@@ -9,6 +8,7 @@ import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.Tried;
 import dev.lockstep.explore.enumerate.Enumeration;
 import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.EpisodeStrategy;
 import dev.lockstep.explore.generate.EquivocationStrategy;
 import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
@@ -123,7 +123,11 @@ public final class GuidedStrategy implements Strategy {
 
     private Draft draft(RunFamily family, long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
-        SortedMap<StepType, Integer> steps = switch (family) { case LONG -> longSteps; case EPISODES -> episodeSteps; default -> shortSteps; };
+        SortedMap<StepType, Integer> steps = switch (family) {
+            case LONG -> longSteps;
+            case EPISODES -> episodeSteps;
+            default -> shortSteps;
+        };
         return switch (family) {
             case ENUMERATED -> Objects.requireNonNull(enumeration).next(seed, steps);
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));

@@ -1,12 +1,12 @@
 package dev.lockstep.explore.generate;
 
-import dev.lockstep.explore.Explorations;
-import dev.lockstep.explore.Hunt;
-import dev.lockstep.explore.StrategyName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.explore.Explorations;
+import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.RegisterProtocol;
+import dev.lockstep.explore.StrategyName;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;
@@ -52,13 +52,18 @@ public class EpisodeStrategyTest {
         Hunt hunt = Explorations.run(Explorations.plan(scenario, Pins.NONE, StrategyName.RANDOM, 1));
 
         assertThat(hunt.runs()).isOne();
-        assertThat(hunt.findings()).singleElement().satisfies(finding ->
-            assertThat(Runner.run(finding.capsule().resolvedScenario(), 1).violations()).extracting(Violation::invariant).containsExactly("liveness"));
+        assertThat(hunt.findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(Runner.run(finding.capsule().resolvedScenario(), 1)
+                                .violations())
+                        .extracting(Violation::invariant)
+                        .containsExactly("liveness"));
     }
 
     @Test
     void theGuidedSearchIncludesEpisodes() {
-        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 8))).anyMatch(Trials::areIn);
+        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 8)))
+                .anyMatch(Trials::areIn);
     }
 
     @Test
