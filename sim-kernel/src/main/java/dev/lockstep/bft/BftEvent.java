@@ -22,4 +22,10 @@ public sealed interface BftEvent extends ProtocolEvent {
      */
     record Committed(long height, Digest block, List<Long> operations, List<Long> forgedOperations)
             implements BftEvent {}
+
+    /**
+     * The replica has sent a deciding vote: {@link BftProtocol#decidingQuorum} such votes of one round decide the block.
+     * Emit it only once the vote is durable. Repetitions are ignored.
+     */
+    record Endorsed(long height, long round, Digest block) implements BftEvent {}
 }

@@ -19,6 +19,9 @@ record BftNarrator(Narrator others) implements Narrator {
             return Telling.step("enters round " + entered.round()
                     + (entered.height() == 0 ? "" : " of height " + entered.height()) + ", led by node "
                     + entered.leader());
+        } else if (event instanceof BftEvent.Endorsed vote) {
+            return Telling.step("votes to decide block " + vote.block() + " in round " + vote.round() + " of height "
+                    + vote.height());
         } else if (event instanceof BftEvent.Committed committed) {
             return Telling.step("commits block " + committed.block() + " at height " + committed.height() + " ("
                     + operations(committed.operations()) + ")");

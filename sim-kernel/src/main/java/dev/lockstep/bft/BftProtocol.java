@@ -41,6 +41,14 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
         return QuorumSizes.of(cluster);
     }
 
+    /**
+     * Returns how many {@link BftEvent.Endorsed} votes of one round decide a block, for the check {@code possible-decisions}.
+     * Default: 0, which omits the check. Keep it if no single quorum decides, as in a chained protocol.
+     */
+    protected int decidingQuorum(O options, Cluster cluster) {
+        return 0;
+    }
+
     /** Returns the behaviours that this protocol adds to the generic ones. Default: none. */
     protected List<ByzantineBehaviour> ownBehaviours() {
         return List.of();
@@ -106,10 +114,13 @@ public abstract class BftProtocol<O extends Record> extends ReplicationProtocol<
                 maxOutstanding(options));
     }
 
-    /** Returns the checks {@code agreement} and {@code same-entries-everywhere}, which ignore Byzantine replicas. */
+    /** Returns the checks {@code agreement}, {@code same-entries-everywhere} and {@code possible-decisions}, which ignore Byzantine replicas. */
     @Override
     public List<Invariant> invariants(O options, Cluster cluster) {
-        return List.of(ofCorrectReplicas(new Agreement()), ofCorrectReplicas(sameEntriesEverywhere()));
+        return List.of(
+                ofCorrectReplicas(new Agreement()),
+                ofCorrectReplicas(sameEntriesEverywhere()),
+                PossibleDecisions.of(quorumSizes(options, cluster), decidingQuorum(options, cluster)));
     }
 
     @Override
