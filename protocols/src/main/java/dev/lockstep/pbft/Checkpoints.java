@@ -107,6 +107,9 @@ final class Checkpoints {
                 || !replica.authentication.accepts(context, from, message)) {
             return;
         }
+        if (replica.reportsPromises) {
+            context.emit(new PromiseEvent.CheckpointReceived(from, sequence));
+        }
         boolean isTransferred = replica.hasFlowControl && own.containsKey(sequence);
         if (sequence > replica.log.high() && !isTransferred && !advanceFarAhead(from, sequence)) {
             return;

@@ -10,6 +10,7 @@ import dev.lockstep.pbft.PbftOptions.Persistence;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,30 @@ public final class CrashRecovery {
         boolean hasStartedBefore = storage.get(PRESENCE, Boolean.class) != null;
         storage.put(PRESENCE, Boolean.TRUE, 0);
         return hasStartedBefore;
+    }
+
+    /** Describes the state that a replica has recovered. */
+    static PromiseEvent report(Replica replica, long lastChosen) {
+        List<Prepared> prepared = new ArrayList<>();
+        List<PrePrepared> prePrepared = new ArrayList<>();
+        for (long sequence = replica.log.low() + 1; sequence <= replica.log.high(); sequence++) {
+            Slot known = replica.log.known(sequence);
+            if (known != null) {
+                prePrepared.addAll(known.prePrepared());
+                Prepared latest = known.prepared();
+                if (latest != null) {
+                    prepared.add(latest);
+                }
+            }
+        }
+        return new PromiseEvent.LogRecovered(
+                replica.view(),
+                replica.executed,
+                replica.log.low(),
+                replica.options.log().watermarkDistance(),
+                lastChosen,
+                prepared,
+                prePrepared);
     }
 
     /** Marks a disk as containing the initial records. */

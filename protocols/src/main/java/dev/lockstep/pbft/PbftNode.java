@@ -108,6 +108,9 @@ final class PbftNode implements Node {
     @Override
     public void start(NodeContext context) {
         context.emit(new PbftEvent.Recovered(replica.view(), replica.executed, amnesiac));
+        if (replica.reportsPromises) {
+            context.emit(CrashRecovery.report(replica, viewChanges.lastChosen()));
+        }
         if (!replica.isActive()) {
             context.emit(new ViewChangeResumed(replica.view()));
         }

@@ -21,6 +21,9 @@ final class Replica {
     /** False only when a run of an earlier release is repeated. */
     final boolean hasFlowControl;
 
+    /** Whether the replica emits {@link PromiseEvent}s. */
+    final boolean reportsPromises;
+
     private final boolean countsBytes;
 
     private long view;
@@ -35,6 +38,7 @@ final class Replica {
         this.cluster = cluster;
         this.options = options;
         hasFlowControl = RuntimeFeature.FLOW_CONTROL.isIn(context);
+        reportsPromises = RuntimeFeature.PROMISE_CHECKS.isIn(context);
         countsBytes = RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context);
         quorums = options.quorums(cluster.replicas());
         this.incarnations = incarnations;

@@ -114,6 +114,10 @@ final class ViewChanges {
         timer.viewChangeStarted(context);
         context.emit(new PbftEvent.ViewChangeStarted(newView));
         ViewChange viewChange = own.build(context);
+        if (replica.reportsPromises) {
+            context.emit(
+                    new PromiseEvent.ViewChangeBuilt(viewChange, replica.log.high(), replica.authentication.signs()));
+        }
         save(context, new SavedView(newView, null, List.of(viewChange)));
         journal.sendWhenDurable(context, viewChange);
         for (ViewChange known : latest) {

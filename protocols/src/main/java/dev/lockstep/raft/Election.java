@@ -117,6 +117,7 @@ final class Election {
         checkAtMost(request.term(), server.term(), "a higher term is entered before a vote is considered");
         boolean granted = request.term() == server.term() && mayVoteFor(request);
         if (granted) {
+            server.readPromises.onVote(context, request);
             voteFor(context, request.candidate());
             server.resetElectionTimer(context);
             if (server.role() instanceof PreCandidate) {

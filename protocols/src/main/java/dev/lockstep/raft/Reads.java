@@ -79,6 +79,7 @@ public final class Reads {
         boolean isLocal = mode == ReadMode.LOCAL_STALE
                 || (mode == ReadMode.LEASE && server.role() instanceof Leader leader && holdsLease(context, leader));
         if (isLocal) {
+            server.readPromises.onRead(applier.lastApplied());
             serve(context, client, request);
         }
         return isLocal;
@@ -182,6 +183,7 @@ public final class Reads {
         PendingRead read = leader.reads.peek();
         while (read != null && read.isDue(leader.confirmations.done(), applier.lastApplied())) {
             leader.reads.remove();
+            server.readPromises.onRead(read.readIndex());
             checkAtMost(
                     read.confirmation(),
                     leader.confirmations.done(),

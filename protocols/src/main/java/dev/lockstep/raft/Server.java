@@ -22,6 +22,7 @@ final class Server {
     final TermAndVote persistent;
     final RaftLog log;
     final Ticks ticks;
+    final ReadPromises readPromises = new ReadPromises(this);
     final boolean isWitness;
     final @Nullable AdaptiveTimeouts adaptive;
 

@@ -5,11 +5,13 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
+import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Value;
+import dev.lockstep.raft.LogEndRecovered;
 import dev.lockstep.testing.Effect;
 import dev.lockstep.testing.RecordingContext;
 import dev.lockstep.testing.RecordingStorage;
@@ -205,7 +207,8 @@ public abstract class TraceCluster<O extends Record> {
             if (effect instanceof Effect.Sent sent) {
                 (sent.to() == id ? local : inFlight).add(new Envelope(id, sent.to(), sent.message()));
             } else if (effect instanceof Effect.Emitted emitted) {
-                if (!hiddenEvents.contains(emitted.event().getClass().getSimpleName())) {
+                if (!isForPromiseChecks(emitted.event())
+                        && !hiddenEvents.contains(emitted.event().getClass().getSimpleName())) {
                     output.add("    " + name(id) + ": " + format.line(emitted.event()));
                 }
                 invariants.forEach(invariant -> invariant.observe(nowNanos, id, emitted.event()));
@@ -222,5 +225,9 @@ public abstract class TraceCluster<O extends Record> {
         for (int id = 0; id < client; id++) {
             output.add(name(id) + " " + (nodes[id] == null ? "down" : state(nodes[id])));
         }
+    }
+
+    private static boolean isForPromiseChecks(Object event) {
+        return event instanceof PromiseEvent || event instanceof LogEndRecovered;
     }
 }

@@ -69,6 +69,27 @@ class LeaseTest {
     }
 
     @Test
+    void aVoteDuringASupportedLeaseIsABrokenPromise() {
+        ServerUnderTest follower = ServerUnderTest.followerWithLog(OPTIONS, 1, 1);
+        Runnable vote = () -> follower.state()
+                .readPromises
+                .onVote(follower.context, new ServerMessage.RequestVote(2, 2, 1, 1, false));
+
+        follower.context.advance(Duration.ofMillis(799));
+        assertThatThrownBy(vote::run).hasMessageContaining("no vote during a lease");
+        follower.context.advance(Duration.ofMillis(1));
+        vote.run();
+    }
+
+    @Test
+    void aReadBelowTheLeadersFirstEntryIsABrokenPromise() {
+        ReadPromises promises = ServerUnderTest.leaderWithLog(2, 1).state().readPromises;
+
+        promises.onRead(2);
+        assertThatThrownBy(() -> promises.onRead(1)).hasMessageContaining("all entries of earlier terms");
+    }
+
+    @Test
     void heartbeatsRenewTheLease() {
         ServerUnderTest leader = leader();
         confirm(leader);

@@ -26,16 +26,17 @@ class OwnTermFirstTest {
     private static final int INDEX_OF_REMOVAL = 3;
 
     @Test
-    void withoutTheFixACommittedEntryIsLost() {
+    void withoutTheFixACommittedEntryCanBeLost() {
         ScriptedCluster cluster = withTwoChangesBegun(false);
-        cluster.runUntil("the removal is committed", () -> cluster.server(1).commitIndex == INDEX_OF_REMOVAL);
 
-        cluster.messages(among(Set.of(0, 3, 4))).restart(0);
-
-        assertThatThrownBy(() -> cluster.elect(0)).isInstanceOfSatisfying(InvariantViolation.class, violation -> {
-            assertThat(violation.invariant()).isEqualTo("leader-completeness");
-            assertThat(violation).hasMessageContaining("leader 0 of term 3 lacks entry 3");
-        });
+        assertThatThrownBy(() -> cluster.runUntil(
+                        "the removal is committed", () -> cluster.server(1).commitIndex == INDEX_OF_REMOVAL))
+                .isInstanceOfSatisfying(InvariantViolation.class, violation -> {
+                    assertThat(violation.invariant()).isEqualTo("leader-completeness");
+                    assertThat(violation)
+                            .hasMessageContaining("server 0 lacks entry")
+                            .hasMessageContaining("could be elected by {0, 3, 4}");
+                });
     }
 
     @Test

@@ -84,6 +84,9 @@ public enum RuntimeFeature {
     TUNING_KEEPS_AVAILABILITY(6),
     /** The scorecard moves the first leader through the regions. */
     ROTATED_LEADERS(6),
+    /** Raft and PBFT check votes, leases and recovered state directly, so a faulty run may end at an earlier violation. */
+    PROMISE_CHECKS(6),
+
     /** The fallback ping of SWIM and its response are distinct from the datagrams of a probe. */
     SWIM_TRANSPORTS(6),
     /** A row of a trace stands for as many operations as its {@code op_count} says. */

@@ -43,6 +43,7 @@ final class Evidence {
     /** The digest of the first view-change message seen from each replica, by view. */
     private final TreeMap<Long, TreeMap<Integer, Long>> viewChanges = new TreeMap<>();
 
+    private final Map<Integer, Long> requestedViews = new TreeMap<>();
     private final BitSet equivocating = new BitSet();
     /** The highest sequence number of any reported certificate. */
     private long highest;
@@ -76,6 +77,7 @@ final class Evidence {
 
     /** Records a view-change message that a correct replica received directly from its sender. */
     void add(ViewChangeTaken taken) {
+        requestedViews.merge(taken.sender(), taken.view(), Math::max);
         Long before = viewChanges
                 .computeIfAbsent(taken.view(), unseen -> new TreeMap<>())
                 .putIfAbsent(taken.sender(), taken.digest());
@@ -113,6 +115,22 @@ final class Evidence {
         addSentence(sentences, equivocating, "sent different view changes for one view");
         addSentence(sentences, misleading, "began a view in a way that does not follow from its view changes");
         return sentences;
+    }
+
+    /** Returns the highest sequence number of any certificate. */
+    long highest() {
+        return highest;
+    }
+
+    /** Returns the votes for a sequence number that have reached other replicas. The caller must not modify them. */
+    List<Vote> votes(long sequence) {
+        SlotVotes slot = slots[(int) (sequence & (SEQUENCES - 1))];
+        return slot != null && slot.sequence == sequence ? slot.votes : List.of();
+    }
+
+    /** Returns the highest view that a replica is known to have requested, or 0. */
+    long requestedView(int replica) {
+        return requestedViews.getOrDefault(replica, 0L);
     }
 
     /** A commit that its sender omitted from a later view-change message. */
@@ -223,5 +241,5 @@ final class Evidence {
     }
 
     /** The replicas that voted for one batch in one phase of one view. */
-    private record Vote(MessageKind kind, long view, long digest, BitSet replicas) {}
+    record Vote(MessageKind kind, long view, long digest, BitSet replicas) {}
 }

@@ -3,6 +3,7 @@ package dev.lockstep.pbft.invariants;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.pbft.PromiseEvent;
 import java.util.List;
 
 /** A safety property of PBFT. */
@@ -44,4 +45,7 @@ abstract class PbftInvariant implements Invariant {
 
     /** Checks the property after an event from the given node. */
     abstract void check(int node, PbftEvent event);
+
+    /** Checks the property after a report from the given node. These are rare, so every property receives them. */
+    void checkPromise(int node, PromiseEvent event) {}
 }

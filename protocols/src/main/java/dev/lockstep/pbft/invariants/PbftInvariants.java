@@ -11,6 +11,7 @@ import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.NewViewRule;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftOptions;
+import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.pbft.ViewChangeVerified;
 import dev.lockstep.protocol.ClientEvent;
@@ -34,6 +35,7 @@ public final class PbftInvariants implements Invariant {
     private final IssuedRequests issued;
     private final RecentBatches batches;
     private final NewViewIsProved proofCheck;
+    private final List<PbftInvariant> invariants;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
             NodeLifecycle.class,
@@ -46,6 +48,7 @@ public final class PbftInvariants implements Invariant {
             PbftEvent.Vouched.class,
             PbftEvent.NewViewAccepted.class,
             ViewChangeVerified.class,
+            PromiseEvent.class,
             PbftEvent.ViewChangeTaken.class));
 
     private boolean voided;
@@ -61,7 +64,7 @@ public final class PbftInvariants implements Invariant {
         batches = new RecentBatches(cluster);
         proofCheck = new NewViewIsProved(replicas, quorums.faulty());
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
-        List<PbftInvariant> invariants = List.of(
+        invariants = List.of(
                 new PreparedAgreement(committed, batches),
                 new Agreement(committed, batches),
                 new TotalOrder(cluster, committed, batches),
@@ -80,6 +83,9 @@ public final class PbftInvariants implements Invariant {
                 new NewViewFollows(replicas, quorums.faulty(), faulty, batches),
                 new RemembersCommits(evidence, faulty, batches),
                 proofCheck,
+                new VotesAreCast(replicas, faulty),
+                new RemembersPromises(options, quorums, evidence, faulty),
+                new Watermarks(replicas, faulty),
                 new ReplyQuorums(options, replicas, quorums.faulty()));
         byEvent = new ClassTable<>(kind -> invariants.stream()
                 .filter(invariant -> invariant.events().contains(kind))
@@ -126,7 +132,11 @@ public final class PbftInvariants implements Invariant {
             return;
         }
         if (!(event instanceof PbftEvent pbftEvent)) {
-            trackFaults(node, event);
+            if (event instanceof PromiseEvent promise) {
+                checkPromise(node, promise);
+            } else {
+                trackFaults(node, event);
+            }
             return;
         } else if (event instanceof PbftEvent.Recovered || event instanceof PbftEvent.RecoveryCompleted) {
             trackFaults(node, event);
@@ -170,6 +180,18 @@ public final class PbftInvariants implements Invariant {
             checkedEvents++;
             try {
                 proofCheck.checkAccepted(node, verified.message());
+            } catch (InvariantViolation broken) {
+                throw withFaulty(broken);
+            }
+        }
+    }
+
+    private void checkPromise(int node, PromiseEvent event) {
+        if (!exceeded && !faulty.isByzantine(node)) {
+            try {
+                for (PbftInvariant invariant : invariants) {
+                    invariant.checkPromise(node, event);
+                }
             } catch (InvariantViolation broken) {
                 throw withFaulty(broken);
             }

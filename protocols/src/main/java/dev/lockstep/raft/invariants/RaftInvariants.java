@@ -11,6 +11,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.Configuration;
+import dev.lockstep.raft.LogEndRecovered;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
@@ -85,6 +86,8 @@ public final class RaftInvariants implements Invariant {
                 new CommitIndexMonotonic(cluster),
                 new ConfigurationInUse(cluster, logs, initial),
                 new OneChangeAtATime(cluster, logs, options.membership()),
+                new ElectionRestriction(cluster, logs),
+                new ElectableServers(cluster, logs, options),
                 new StateMachineSafety(cluster, logs),
                 new SnapshotSafety(cluster, logs, options),
                 new ExactlyOnce(cluster, operations, logs.recent().invocations()),
@@ -123,6 +126,7 @@ public final class RaftInvariants implements Invariant {
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
                 RaftEvent.class,
+                LogEndRecovered.class,
                 ClientEvent.Invoked.class,
                 NodeLifecycle.Crashed.class,
                 NodeLifecycle.BackedUp.class,
@@ -147,6 +151,8 @@ public final class RaftInvariants implements Invariant {
             }
         } else if (event instanceof ClientEvent.Invoked invoked) {
             logs.recent().invocations().add(node, invoked);
+        } else if (event instanceof LogEndRecovered recovered) {
+            logs.recoveredLastTerm(node, recovered.lastTerm());
         } else if (event instanceof NodeLifecycle) {
             if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
                 loseDisk(node, event instanceof NodeLifecycle.Crashed ? "its disk" : "synced data");

@@ -7,6 +7,7 @@ import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.random.Mix;
 import java.util.BitSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A model of all servers' logs and configurations, reconstructed from their events. Each entry is reduced to a prefix
@@ -24,11 +25,19 @@ public final class ReplicaLogs {
      */
     private static final long MAX_HORIZON_LAG = 1 << 20;
 
+    private static final long UNKNOWN_TERM = -1;
+
     private final LongList.PagePool pages = new LongList.PagePool();
     private final RecentEntries recent = new RecentEntries(this);
     private final LongList[] prefixHashes;
     private final ObservedConfigurations[] configurations;
     private final long[] lastIndexes;
+
+    /** The term at the end of each log. It is unknown between a truncation and the append that follows. */
+    private final long[] lastTerms;
+
+    /** The servers that have reported their last term at a start. */
+    private final BitSet reportsLastTerm = new BitSet();
 
     /**
      * The prefix hash at the end of each log, or 0 unless the last change was an append. Cached in one array for
@@ -62,6 +71,7 @@ public final class ReplicaLogs {
             configurations[server] = new ObservedConfigurations(initial);
         }
         lastIndexes = new long[servers];
+        lastTerms = new long[servers];
         lastHashes = new long[servers];
         storedIndexes = new long[servers];
         commitIndexes = new long[servers];
@@ -97,6 +107,32 @@ public final class ReplicaLogs {
 
     long lastIndex(int server) {
         return lastIndexes[server];
+    }
+
+    /** The last entry of a log. */
+    record End(long term, long index) {
+        /** Returns whether this log is more up to date than another (§5.4.1). */
+        boolean isAheadOf(End other) {
+            return term == other.term ? index > other.index : term > other.term;
+        }
+
+        @Override
+        public String toString() {
+            return "entry " + index + " of term " + term;
+        }
+    }
+
+    /** Returns the end of a server's log, or null if it is unknown. */
+    @Nullable
+    End end(int server) {
+        return reportsLastTerm.get(server) && lastTerms[server] != UNKNOWN_TERM
+                ? new End(lastTerms[server], lastIndexes[server])
+                : null;
+    }
+
+    void recoveredLastTerm(int server, long term) {
+        reportsLastTerm.set(server);
+        lastTerms[server] = term;
     }
 
     long commitIndex(int server) {
@@ -149,6 +185,7 @@ public final class ReplicaLogs {
         } else if (event instanceof RaftEvent.LogTruncated truncated) {
             configurations[server].truncatedFrom(truncated.fromIndex());
             lastIndexes[server] = truncated.fromIndex() - 1;
+            lastTerms[server] = UNKNOWN_TERM;
             lastHashes[server] = 0;
             storedIndexes[server] = Math.min(storedIndexes[server], lastIndexes[server]);
         } else if (event instanceof RaftEvent.LogStored stored) {
@@ -162,11 +199,13 @@ public final class ReplicaLogs {
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             configurations[server].replacedBy(installed.lastIndex(), installed.configuration());
             installed(server, installed.lastIndex());
+            lastTerms[server] = installed.lastTerm();
         } else if (event instanceof RaftEvent.Recovered recovered) {
             if (wiped.get(server) && recovered.snapshotIndex() > 0) {
                 installed(server, recovered.snapshotIndex());
             }
             wiped.clear(server);
+            lastTerms[server] = UNKNOWN_TERM;
             pendingBases[server] = 0;
             bases[server] = recovered.snapshotIndex();
             commitIndexes[server] = recovered.snapshotIndex();
@@ -182,6 +221,7 @@ public final class ReplicaLogs {
         for (int i = 0; i < entries.size(); i++) {
             hash = Mix.mix(hash, entries.get(i).hash());
             hashes.set(firstIndex + i, hash);
+            lastTerms[server] = entries.get(i).term();
             recent.add(server, firstIndex + i, hash, entries.get(i));
             configurations[server].appended(firstIndex + i, entries.get(i));
         }

@@ -15,6 +15,7 @@ import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.raft.Configuration;
+import dev.lockstep.raft.LogEndRecovered;
 import dev.lockstep.raft.LogEntry;
 import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.RaftEvent;
@@ -88,6 +89,20 @@ class RaftInvariantsTest {
             assertThat(violation.facts().indexes()).containsExactly(3L, 2L);
             assertThat(violation.facts().operations()).containsExactly(7L, 8L);
         });
+    }
+
+    @Test
+    void aLongerButOlderLogGetsNoVote() {
+        for (int server = 0; server < 3; server++) {
+            tell(server, new LogEndRecovered(0));
+        }
+        append(0, 1, 1, 1, 1);
+        append(1, 1, 1, 1, 1);
+        append(2, 1, 1, 2);
+        tell(0, new VoteGranted(3, 0));
+        tell(1, new VoteGranted(3, 0));
+
+        assertBroken("election-restriction", 2, new VoteGranted(3, 0));
     }
 
     @Test

@@ -1,0 +1,47 @@
+package dev.lockstep.pbft;
+
+import dev.lockstep.node.DiagnosticEvent;
+import dev.lockstep.node.Internal;
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
+import dev.lockstep.pbft.ViewMessage.Prepared;
+import dev.lockstep.pbft.ViewMessage.ViewChange;
+import java.util.List;
+
+/** What replicas have promised and still remember. Only runs with {@code RuntimeFeature.PROMISE_CHECKS} have these events. */
+@Internal
+public sealed interface PromiseEvent extends DiagnosticEvent {
+
+    /**
+     * The state with which a replica starts. Follows {@link PbftEvent.Recovered}.
+     *
+     * @param checkpoint the sequence number of its latest checkpoint
+     * @param low its low watermark
+     * @param watermarkDistance the size of its log, according to its options
+     * @param lastChosen the highest sequence number in the new-view message of its view, or 0
+     */
+    record LogRecovered(
+            long view,
+            long checkpoint,
+            long low,
+            long watermarkDistance,
+            long lastChosen,
+            List<Prepared> prepared,
+            List<PrePrepared> prePrepared)
+            implements PromiseEvent {
+        @Override
+        public String toString() {
+            return "LogRecovered[low=" + low + ", prepared=" + prepared.size() + "]";
+        }
+    }
+
+    /** A replica built its view-change message. A signed one has no set Q. */
+    record ViewChangeBuilt(ViewChange message, long highWatermark, boolean isSigned) implements PromiseEvent {
+        @Override
+        public String toString() {
+            return "ViewChangeBuilt[view=" + message.view() + "]";
+        }
+    }
+
+    /** A replica received an authentic checkpoint message. */
+    record CheckpointReceived(int sender, long sequence) implements PromiseEvent {}
+}
