@@ -4,6 +4,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Hides from an invariant what a node emits once it has been Byzantine. */
-final class CorrectReplicas implements Invariant {
+@Internal
+public final class CorrectReplicas implements Invariant {
 
     private final Invariant invariant;
     private final List<Class<? extends ProtocolEvent>> interests;
@@ -21,6 +23,11 @@ final class CorrectReplicas implements Invariant {
     CorrectReplicas(Invariant invariant) {
         this.invariant = invariant;
         this.interests = invariant.interests();
+    }
+
+    /** Returns the invariant that this class wraps, or else the argument. */
+    public static Invariant unwrapped(Invariant invariant) {
+        return invariant instanceof CorrectReplicas wrapper ? unwrapped(wrapper.invariant) : invariant;
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.shrink.CandidateRunner.Reproduction;
 import dev.lockstep.store.Capsule;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -47,8 +47,18 @@ final class Descent {
     /** The number of other seeds with which each removal is retried. */
     private static final int OTHER_SEEDS = 3;
 
+    /** A run with more events before its violation is too long to be shrunk one operation at a time. */
+    private static final long MANY_EVENTS = 5_000;
+
+    /** The factors by which a late failure is made earlier, largest first. */
+    private static final List<Integer> SPEEDUPS = List.of(16, 4, 2);
+
+    /** If a failure is equally likely at any time, short runs that add up to this many long ones show it with 95 % probability. */
+    private static final int RUN_LENGTHS_PER_SPEEDUP = 3;
+
     private final ShrinkListener listener;
     private final Simplifier<Scenario> simplifier;
+    private final UserDeadlines deadlines;
     private Scenario scenario;
     private Capsule capsule;
 
@@ -57,6 +67,7 @@ final class Descent {
         this.capsule = capsule;
         this.listener = listener;
         this.simplifier = simplifier;
+        this.deadlines = new UserDeadlines(scenario);
     }
 
     /** Returns the simplest failing scenario so far. */
@@ -130,7 +141,7 @@ final class Descent {
     private Iterator<Candidate> scriptedCandidates(Scenario recorded, boolean triesAll) {
         return Stream.concat(focused(recorded).limit(2), triesAll ? Stream.of(recorded) : Stream.empty())
                 .flatMap(ScriptRecorder::variants)
-                .filter(new FaultModel(scenario)::admits)
+                .filter(ScenarioSimplifier.noHarsherThan(scenario))
                 .map(this::candidate)
                 .iterator();
     }
@@ -196,6 +207,7 @@ final class Descent {
             before = Steps.count(scenario);
             exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
             removeBackwards(runner);
+            exhaust(deadlines::trimmed, runner);
         } while (Steps.count(scenario) > Shrinker.READABLE_STEPS
                 && (Steps.count(scenario) < before || removeWithOtherSeed(runner)));
         keepOne(Shrinker.READABLE_STEPS, first, runner);
@@ -218,7 +230,8 @@ final class Descent {
                 .toList();
         for (Fault fault : faults) {
             for (Duration at : List.of(Comparators.min(earlier, fault.at()), fault.at())) {
-                long horizonNanos = horizonNanos() - fault.at().minus(at).toNanos();
+                long horizonNanos = horizonNanos()
+                        - (deadlines.checksAtEnd() ? 0 : fault.at().minus(at).toNanos());
                 if (acceptFirst(Steps.alone(fault, at, scenario).map(this::candidate), runner, horizonNanos)) {
                     return;
                 }
@@ -277,6 +290,47 @@ final class Descent {
                 Long.MAX_VALUE);
     }
 
+    /** Makes a long run fail earlier, before its operations are shrunk. */
+    void shortenLongRun(CandidateRunner runner) {
+        boolean isShorter = true;
+        while (isShorter && capsule.violation().event() > MANY_EVENTS) {
+            isShorter = failEarlier(runner);
+        }
+    }
+
+    /** Makes a run fail earlier for as long as it needs many operations. */
+    void shortenLongWorkload(CandidateRunner runner) {
+        while (scenario.clients() > 0 && operations() > FEW_OPERATIONS && failEarlier(runner)) {
+            descend(runner);
+            descendWithScript(runner, true);
+        }
+    }
+
+    /**
+     * Keeps only the last part before the violation, and tries it with many seeds. A failure that needs one unlucky round occurs late
+     * only by chance. Yet no earlier round can be removed with the same seed, because that changes all later random choices.
+     */
+    private boolean failEarlier(CandidateRunner runner) {
+        if (scenario.deployment().capabilities().isExpensive()) {
+            return false;
+        }
+        long seed = capsule.seed();
+        for (int speedup : SPEEDUPS) {
+            Stream<Candidate> candidates = TimeShift.lastPart(speedup, violatedAt(), scenario)
+                    .flatMap(part -> LongStream.range(0, (long) RUN_LENGTHS_PER_SPEEDUP * speedup)
+                            .mapToObj(offset -> new Candidate(0, part, seed + offset)));
+            if (acceptFirst(candidates, runner, Long.MAX_VALUE)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Duration violatedAt() {
+        Violation violation = capsule.violation();
+        return Duration.ofNanos(Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
+    }
+
     /** Descends until neither this seed nor another allows a simplification. */
     void descendWithOtherSeeds(CandidateRunner runner) {
         do {
@@ -285,9 +339,10 @@ final class Descent {
     }
 
     private boolean acceptFirst(Stream<Candidate> candidates, CandidateRunner runner, long horizonNanos) {
-        FaultModel model = new FaultModel(scenario);
+        Predicate<Scenario> isAdmitted = ScenarioSimplifier.noHarsherThan(scenario);
         Reproduction reproduction = runner.first(
-                Iterators.filter(candidates.iterator(), candidate -> model.admits(candidate.scenario())), horizonNanos);
+                Iterators.filter(candidates.iterator(), candidate -> isAdmitted.test(candidate.scenario())),
+                horizonNanos);
         if (reproduction != null) {
             accept(reproduction);
         }
@@ -308,6 +363,7 @@ final class Descent {
         passes.add(this::focused);
         passes.add(from -> focused(from).limit(1).flatMap(ScriptRecorder::variants));
         passes.replaceAll(ScenarioSimplifier::withinFaultModel);
+        passes.add(deadlines::trimmed);
         passes.addAll(simplifier.passes());
         boolean isSimpler = true;
         while (isSimpler && !runner.isOver()) {
@@ -334,7 +390,7 @@ final class Descent {
             return;
         }
         Reproduction plain = runner.first(Steps.built(triggered.toBuilder().faults(run.unwrappedFaults())).stream()
-                .filter(new FaultModel(triggered)::admits)
+                .filter(ScenarioSimplifier.noHarsherThan(triggered))
                 .map(this::candidate)
                 .iterator());
         if (plain == null) {
@@ -392,16 +448,14 @@ final class Descent {
      * afterwards. The new end leaves a margin, because simpler runs may fail later.
      */
     private Stream<Scenario> truncateAfterViolation(Scenario from) {
-        Violation violation = capsule.violation();
-        Duration violated =
-                Duration.ofNanos(Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
+        Duration violated = violatedAt();
         Scenario fewer = Steps.until(violated, from);
         Duration soon = Duration.ofSeconds(violated.multipliedBy(5).dividedBy(4).toSeconds() + 2);
-        return Stream.concat(
-                soon.compareTo(from.duration()) < 0
-                        ? Steps.built(fewer.toBuilder().duration(soon)).stream()
-                        : Stream.empty(),
-                Stream.of(fewer));
+        // a later step may end a fault that must not become permanent
+        Stream<Scenario> shorter = (deadlines.mayExist() ? Stream.of(fewer, from) : Stream.of(fewer))
+                .filter(longer -> soon.compareTo(longer.duration()) < 0)
+                .flatMap(longer -> Steps.built(longer.toBuilder().duration(soon)).stream());
+        return Stream.concat(shorter, Stream.of(fewer));
     }
 
     /**

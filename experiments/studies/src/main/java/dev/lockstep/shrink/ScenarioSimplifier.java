@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -83,7 +86,14 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
     /** Filters a pass, dropping candidates that demand more of the protocol than their parent does. */
     static Function<Scenario, Stream<Scenario>> withinFaultModel(Function<Scenario, Stream<Scenario>> pass) {
-        return parent -> pass.apply(parent).filter(new FaultModel(parent)::admits);
+        return parent -> pass.apply(parent).filter(noHarsherThan(parent));
+    }
+
+    /** Accepts the variants that correct code passes if it passes their parent, as far as the scenarios show. */
+    static Predicate<Scenario> noHarsherThan(Scenario parent) {
+        FaultModel model = new FaultModel(parent);
+        Supplier<UserDeadlines> deadlines = Suppliers.memoize(() -> new UserDeadlines(parent));
+        return variant -> model.admits(variant) && deadlines.get().areKeptBy(variant);
     }
 
     @Override
@@ -137,7 +147,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .mapToObj(shorter -> scenario.toBuilder().duration(Duration.ofSeconds(shorter)));
     }
 
-    private static long wholeSeconds(Duration duration) {
+    static long wholeSeconds(Duration duration) {
         return duration.plusNanos(999_999_999L).toSeconds();
     }
 

@@ -8,14 +8,16 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Removes idle time or whole rounds from a scripted scenario: everything after them moves earlier by the same amount. */
+/** Removes idle time or whole rounds from a scenario: everything after them moves earlier by the same amount. */
 final class TimeShift {
 
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -98,20 +100,43 @@ final class TimeShift {
      */
     static Stream<Scenario> withoutRounds(int first, int end, Scenario scenario) {
         List<Duration> rounds = rounds(scenario);
-        if (!(scenario.workload() instanceof Script script)
+        if (!(scenario.workload() instanceof Script)
                 || Steps.count(scenario) != scenario.faults().size()
                 || end >= rounds.size()) {
             return Stream.empty();
         }
-        Duration from = rounds.get(first);
-        Duration to = rounds.get(end);
+        return without(rounds.get(first), rounds.get(end), scenario);
+    }
+
+    /**
+     * Divides the time from the start of the load to a violation into equal parts, and returns a shorter scenario with only the last
+     * one and a margin. Returns nothing if the scenario has other steps than faults.
+     */
+    static Stream<Scenario> lastPart(int parts, Duration violated, Scenario scenario) {
+        Duration start =
+                scenario.clients() == 0 ? Duration.ZERO : scenario.workload().start();
+        Duration part = violated.minus(start).dividedBy(parts).truncatedTo(ChronoUnit.MILLIS);
+        if (part.toMillis() <= 0 || Steps.count(scenario) != scenario.faults().size()) {
+            return Stream.empty();
+        }
+        Duration end = start.plusMillis(part.toMillis() * 5 / 4 + parts);
+        return without(start, start.plus(part.multipliedBy(parts - 1)), scenario)
+                .filter(moved -> end.compareTo(violated) < 0)
+                .flatMap(
+                        moved -> Steps.built(Steps.until(end, moved).toBuilder().duration(end)).stream());
+    }
+
+    /** Cuts an interval out of the faults and the script. A generated workload stays as it is. */
+    private static Stream<Scenario> without(Duration from, Duration to, Scenario scenario) {
         UnaryOperator<Duration> move =
                 time -> time.compareTo(from) < 0 ? time : Comparators.max(from, time.minus(to.minus(from)));
-        List<ScriptedOperation> operations = script.operations().stream()
-                .filter(operation ->
-                        operation.at().compareTo(from) < 0 || operation.at().compareTo(to) >= 0)
-                .map(operation -> RecordCopy.with(operation, "at", move.apply(operation.at())))
-                .toList();
+        Workload load = scenario.workload() instanceof Script script
+                ? new Script(script.operations().stream()
+                        .filter(operation -> operation.at().compareTo(from) < 0
+                                || operation.at().compareTo(to) >= 0)
+                        .map(operation -> RecordCopy.with(operation, "at", move.apply(operation.at())))
+                        .toList())
+                : scenario.workload();
         List<Fault> faults = scenario.faults().faults().stream()
                 .filter(fault -> fault.at().compareTo(from) < 0
                         || fault.at().compareTo(to) >= 0
@@ -120,7 +145,7 @@ final class TimeShift {
                 .map(fault -> moved(fault, move))
                 .toList();
         return Steps.built(scenario.toBuilder()
-                        .workload(new Script(operations))
+                        .workload(load)
                         .faults(new FaultPlan(faults))
                         .overrides(new OverrideSimplifier(scenario).moved(move))
                         .duration(move.apply(scenario.duration())))

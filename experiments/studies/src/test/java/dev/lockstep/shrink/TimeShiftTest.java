@@ -27,6 +27,18 @@ class TimeShiftTest {
         """);
 
     @Test
+    void theLastPartBeforeAViolationMovesToTheStartOfAGeneratedLoad() {
+        String yaml = "{protocol: echo, clients: 1, workload: {closedLoop: {start: 1s}}, faults: [%s], duration: %s}";
+        Scenario late = Scenario.fromYaml(yaml.formatted(
+                "{pause: {node: 0, at: 2s, lasts: 1s}}, {crash: {node: 1, at: 5s}}, {crash: {node: 2, at: 15s}}",
+                "30s"));
+
+        assertThat(TimeShift.lastPart(4, Duration.ofSeconds(17), late))
+                .containsExactly(Scenario.fromYaml(
+                        yaml.formatted("{crash: {node: 1, at: 1s}}, {crash: {node: 2, at: 3s}}", "6004ms")));
+    }
+
+    @Test
     void aBurstOfFaultsBeginsOneRound() {
         assertThat(TimeShift.rounds(ROUNDS)).extracting(Duration::toSeconds).containsExactly(1L, 2L, 4L);
     }

@@ -214,7 +214,8 @@ public final class FaultModel {
         return Collections.min(ProtocolTimeouts.of(deployment));
     }
 
-    private Duration retryRound() {
+    /** Returns the longest timeout plus one hop. */
+    public Duration retryRound() {
         return Collections.max(ProtocolTimeouts.of(deployment)).plus(environment.hop());
     }
 
