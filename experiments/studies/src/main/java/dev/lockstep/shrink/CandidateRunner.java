@@ -98,6 +98,10 @@ final class CandidateRunner implements AutoCloseable {
         return runs;
     }
 
+    int remainingRuns() {
+        return limits.mostRuns() - runs;
+    }
+
     /** Runs one phase of the search, during which {@link #isOver} also becomes true when {@code end} does. */
     void phase(BooleanSupplier end, Runnable search) {
         isPhaseOver = end;

@@ -47,14 +47,14 @@ final class Descent {
     /** The number of other seeds with which each removal is retried. */
     private static final int OTHER_SEEDS = 3;
 
-    /** A run with more events before its violation is too long to be shrunk one operation at a time. */
-    private static final long MANY_EVENTS = 5_000;
+    /** A violation at a later log index or height has too long a history to read. */
+    private static final long FEW_ENTRIES = 16;
 
     /** The factors by which a late failure is made earlier, largest first. */
-    private static final List<Integer> SPEEDUPS = List.of(16, 4, 2);
+    private static final List<Integer> SPEEDUPS = List.of(16, 4);
 
-    /** If a failure is equally likely at any time, short runs that add up to this many long ones show it with 95 % probability. */
-    private static final int RUN_LENGTHS_PER_SPEEDUP = 3;
+    /** The number of seeds per factor. A rare failure needs many, but each factor gets at most a quarter of the remaining runs. */
+    private static final int MAX_SHORT_RUNS = 256;
 
     private final ShrinkListener listener;
     private final Simplifier<Scenario> simplifier;
@@ -290,20 +290,24 @@ final class Descent {
                 Long.MAX_VALUE);
     }
 
-    /** Makes a long run fail earlier, before its operations are shrunk. */
-    void shortenLongRun(CandidateRunner runner) {
+    /** Moves a violation that is late in the log towards its start. */
+    void shortenLog(CandidateRunner runner) {
         boolean isShorter = true;
-        while (isShorter && capsule.violation().event() > MANY_EVENTS) {
+        while (isShorter && isLateInLog()) {
             isShorter = failEarlier(runner);
         }
     }
 
-    /** Makes a run fail earlier for as long as it needs many operations. */
-    void shortenLongWorkload(CandidateRunner runner) {
-        while (scenario.clients() > 0 && operations() > FEW_OPERATIONS && failEarlier(runner)) {
-            descend(runner);
-            descendWithScript(runner, true);
-        }
+    private boolean isLateInLog() {
+        return capsule.violation().facts().indexes().stream().min(Long::compare).orElse(0L) > FEW_ENTRIES;
+    }
+
+    private Stream<Scenario> withLastOperations(Scenario from) {
+        return isLateInLog()
+                ? ScenarioSimplifier.ofScript(
+                                script -> ScriptSimplifier.lastOperations(script, from.nodes() / from.groups()))
+                        .apply(from)
+                : Stream.empty();
     }
 
     /**
@@ -316,9 +320,10 @@ final class Descent {
         }
         long seed = capsule.seed();
         for (int speedup : SPEEDUPS) {
+            int seeds = Math.min(MAX_SHORT_RUNS, runner.remainingRuns() / 4);
             Stream<Candidate> candidates = TimeShift.lastPart(speedup, violatedAt(), scenario)
-                    .flatMap(part -> LongStream.range(0, (long) RUN_LENGTHS_PER_SPEEDUP * speedup)
-                            .mapToObj(offset -> new Candidate(0, part, seed + offset)));
+                    .flatMap(part ->
+                            LongStream.range(0, seeds).mapToObj(offset -> new Candidate(0, part, seed + offset)));
             if (acceptFirst(candidates, runner, Long.MAX_VALUE)) {
                 return true;
             }
@@ -362,6 +367,7 @@ final class Descent {
         passes.add(Descent::withDefaultChecks);
         passes.add(this::focused);
         passes.add(from -> focused(from).limit(1).flatMap(ScriptRecorder::variants));
+        passes.add(this::withLastOperations);
         passes.replaceAll(ScenarioSimplifier::withinFaultModel);
         passes.add(deadlines::trimmed);
         passes.addAll(simplifier.passes());

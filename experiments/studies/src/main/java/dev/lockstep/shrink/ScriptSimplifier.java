@@ -134,6 +134,19 @@ final class ScriptSimplifier {
                         .toList()));
     }
 
+    /**
+     * Returns scripts with only the last operations of a long one, at their original times. Up to one early operation per replica
+     * precedes them, so that a leadership that rotates with each entry can reach the same replica.
+     */
+    static Stream<Script> lastOperations(Script script, int replicas) {
+        List<ScriptedOperation> all = script.operations();
+        return Stream.of(2, 4, 8)
+                .flatMap(last -> IntStream.rangeClosed(0, Math.min(replicas, all.size() / 2 - last))
+                        .mapToObj(first -> new Script(Stream.concat(
+                                        all.stream().limit(first), all.stream().skip(all.size() - last))
+                                .toList())));
+    }
+
     private static Stream<Script> withoutBlocks(Script script, int size) {
         int count = script.operations().size();
         if (size >= count || count / size > MAX_BLOCKS) {

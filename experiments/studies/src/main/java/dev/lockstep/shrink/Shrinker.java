@@ -117,10 +117,9 @@ public final class Shrinker {
             descent.nameSlowThreads(runner);
             // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
             runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
-            descent.shortenLongRun(runner);
+            descent.shortenLog(runner);
             descent.descendWithScript(runner, true);
             descent.retryFrom(new Descent(scenario, original, simplifier, listener), runner);
-            descent.shortenLongWorkload(runner);
             descent.descendWithOtherSeeds(runner);
             descent.descendWithoutTriggers(runner);
             Capsule simplest = descent.capsule();
