@@ -1,7 +1,6 @@
 package dev.lockstep.shrink;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.Iterables;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Synchrony;
@@ -109,7 +108,7 @@ final class UserDeadlines {
 
     private static Optional<Duration> stopOf(Workload load) {
         if (load instanceof Phases phases) {
-            return stopOf(Iterables.getLast(phases.phases()));
+            return stopOf(phases.phases().get(phases.phases().size() - 1));
         }
         return load instanceof Script script
                 ? Optional.of(
