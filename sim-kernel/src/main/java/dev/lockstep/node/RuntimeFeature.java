@@ -102,8 +102,10 @@ public enum RuntimeFeature {
 
     /** A busy loop that reads the clock gets time to reach its deadline before it counts as a livelock. */
     TIMED_BUSY_RETRIES(6),
+
     /** A generated fault that follows an application's event may hit another node than the one that emitted it. */
     GENERATED_PEER_TRIGGERS(6),
+
     /** The final reads continue after a key that cannot be read, and for long enough to confirm that. */
     INDEPENDENT_FINAL_READS(6),
 
