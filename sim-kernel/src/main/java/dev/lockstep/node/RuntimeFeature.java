@@ -111,6 +111,9 @@ public enum RuntimeFeature {
 
     /** {@code checks.undecided} in a file does not keep exploration from generating rounds and permanent faults. */
     FULL_EXPLORATION_OF_STRICT_FILES(6),
+    /** A property samples the runs of exploration, with their administrative actions and liveness checks. */
+    EXPLORING_PROPERTIES(6),
+
     /** A memory limit is inspected every second and at the end, and counts the content of every JDK object. */
     COMPLETE_MEMORY_LIMITS(6),
     /** The default rate falls gradually with the size of the cluster, and runs that are compared share the lowest. */

@@ -1,14 +1,16 @@
 package dev.lockstep.property;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.shrink.FailureShape;
 import java.lang.reflect.Method;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.FalsifiedSample;
@@ -31,8 +33,8 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
  */
 public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
-    /** The properties whose tries are shrinking attempts. Those run on another thread, which can outlive the stores. */
-    private final Set<Method> falsified = ConcurrentHashMap.newKeySet();
+    /** The properties in progress. Shrinking attempts run on another thread, which can outlive the stores. */
+    private final Map<Method, RunningProperty> running = new ConcurrentHashMap<>();
 
     /** For {@link java.util.ServiceLoader}. */
     public FailureHook() {}
@@ -50,10 +52,21 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        falsified.remove(context.targetMethod());
         String owner = context.containerClass().getSimpleName() + "."
                 + context.targetMethod().getName();
-        PropertyExecutionResult result = PropertyChecks.around(owner, context.targetMethod(), property);
+        RunningProperty current = new RunningProperty(owner, context.targetMethod());
+        running.put(context.targetMethod(), current);
+        PropertyExecutionResult result;
+        try {
+            result = current.execute(property);
+        } finally {
+            running.remove(context.targetMethod());
+        }
+        return current.reporting(() -> report(context, owner, result));
+    }
+
+    private static PropertyExecutionResult report(
+            PropertyLifecycleContext context, String owner, PropertyExecutionResult result) {
         if (result.status() != PropertyExecutionResult.Status.FAILED
                 || result.throwable().isEmpty()) {
             return result;
@@ -73,7 +86,9 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
                     .map(FailureHook::runs)
                     .filter(first -> !first.isEmpty())
                     .orElse(runs);
-            report.addRuns(original, ShrunkRuns.of(result, runs));
+            report.addRuns(
+                    original,
+                    ShrunkRuns.of(result, runs, context.attributes().shrinking().orElse(ShrinkingMode.BOUNDED)));
         }
         clusters.ifPresent(report::addClusters);
         return report.publish(context.containerClass());
@@ -81,19 +96,32 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor attempt, List<Object> parameters) {
+        RunningProperty property = running.get(context.targetMethod());
+        // jqwik does not stop its shrinking thread at the time limit
+        if (property == null || property.defersShrinking()) {
+            return TryExecutionResult.satisfied();
+        }
+        property.beginTry();
+        ExploredTry explored = new ExploredTry(property);
         TriedRuns.begin();
         TryExecutionResult result;
         List<TriedRun> runs;
         try {
-            result = falsified.contains(context.targetMethod())
-                    ? PropertyChecks.ignoring(() -> attempt.execute(parameters))
-                    : attempt.execute(parameters);
+            result = property.isFalsified()
+                    ? PropertyChecks.ignoring(() -> explored.execute(attempt, parameters))
+                    : explored.execute(attempt, parameters);
         } finally {
             runs = TriedRuns.end();
         }
         if (result.isFalsified() && !runs.isEmpty()) {
-            falsified.add(context.targetMethod());
-            result.throwable().ifPresent(failure -> failures().put(failure, runs));
+            Throwable failure = result.throwable().orElseGet(() -> new AssertionError("the property returned false"));
+            failures().put(failure, runs);
+            if (!property.isFalsified()) {
+                property.falsify(
+                        failure,
+                        Objects.requireNonNull(Iterables.getLast(runs(failure))),
+                        failure instanceof ViolationError error && explored.isAsGenerated(error));
+            }
         }
         return violation(result.throwable())
                 .map(violation -> FailureShape.of(violation.violation()))

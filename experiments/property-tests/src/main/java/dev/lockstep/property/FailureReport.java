@@ -30,6 +30,9 @@ final class FailureReport {
     /** Surefire's 11 lines from "Running" to the last "Tests run", and 5 that jqwik may log. */
     private static final int FRAMEWORK_LINES = 16;
 
+    /** The lines that {@link RunningProperty#falsify} has printed about a failed run. */
+    private static final int EARLY_LINES = 2;
+
     private final String property;
     private final PropertyExecutionResult result;
     private Throwable failure;
@@ -42,7 +45,7 @@ final class FailureReport {
         this.property = property;
         this.result = result;
         failure = result.throwable().orElseThrow();
-        directory = Capsule.defaultDirectory().resolve(FileNames.of("", property, ""));
+        directory = directory(property);
         List<String> values = result.falsifiedParameters().orElse(List.of()).stream()
                 .filter(value -> !(value instanceof ActionChain))
                 .map(FailureReport::summary)
@@ -50,6 +53,10 @@ final class FailureReport {
         if (!values.isEmpty()) {
             counterexample.add("sample   " + String.join("; ", values));
         }
+    }
+
+    static Path directory(String property) {
+        return Capsule.defaultDirectory().resolve(FileNames.of("", property, ""));
     }
 
     private static String summary(Object value) {
@@ -105,7 +112,12 @@ final class FailureReport {
         List<String> heading = List.of(heading(), "report   " + file);
         // Surefire prints the message with the stack trace, and again in its summary
         int failureLines = 2 * Abridge.messageLines(abridged) + abridged.getStackTrace().length;
-        int available = MAX_LINES - FRAMEWORK_LINES - failureLines - heading.size() - links.size();
+        int available = MAX_LINES
+                - FRAMEWORK_LINES
+                - failureLines
+                - heading.size()
+                - links.size()
+                - (links.isEmpty() ? 0 : EARLY_LINES);
         List<String> shown = Abridge.head(counterexample, available - Math.min(available / 3, trace.size()), "report");
         print(Iterables.concat(heading, shown, Abridge.tail(trace, available - shown.size(), "report"), links));
         JqwikReportFilter.install();

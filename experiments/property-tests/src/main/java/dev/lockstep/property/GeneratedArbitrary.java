@@ -19,27 +19,29 @@ import net.jqwik.api.Shrinkable;
  *
  * @param generate generates a value
  * @param edges the edge cases, simplest first
- * @param simplifier proposes simpler values
+ * @param simplifiers returns the simplifier for a value
  */
-record GeneratedArbitrary<T>(Function<Random, T> generate, List<T> edges, Simplifier<T> simplifier)
+record GeneratedArbitrary<T>(Function<Random, T> generate, List<T> edges, Function<T, Simplifier<T>> simplifiers)
         implements Arbitrary<T> {
 
     /** Creates an arbitrary whose only edge case is the simplest value. */
     GeneratedArbitrary(Function<Random, T> generate, T simplest, Simplifier<T> simplifier) {
-        this(generate, List.of(simplest), simplifier);
+        this(generate, List.of(simplest), value -> simplifier);
+    }
+
+    private Shrinkable<T> shrinkable(T value) {
+        return new ShrinkableValue<>(value, simplifiers.apply(value));
     }
 
     @Override
     public RandomGenerator<T> generator(int genSize) {
-        return random -> new ShrinkableValue<>(generate.apply(random), simplifier);
+        return random -> shrinkable(generate.apply(random));
     }
 
     @Override
     public EdgeCases<T> edgeCases(int maxEdgeCases) {
         List<Supplier<Shrinkable<T>>> suppliers = new ArrayList<>();
-        edges.stream()
-                .limit(Math.max(0, maxEdgeCases))
-                .forEach(edge -> suppliers.add(() -> new ShrinkableValue<>(edge, simplifier)));
+        edges.stream().limit(Math.max(0, maxEdgeCases)).forEach(edge -> suppliers.add(() -> shrinkable(edge)));
         return () -> suppliers;
     }
 }

@@ -31,11 +31,18 @@ public final class LockstepDomain implements DomainContext {
     @Override
     public Collection<ArbitraryProvider> getArbitraryProviders() {
         return List.of(
-                new Provider<>(Scenario.class, ScenarioSpace::scenarios),
-                new Provider<>(FaultPlan.class, ScenarioSpace::faultPlans),
-                new Provider<>(Cluster.class, ScenarioSpace::clusters),
-                new Provider<>(NetworkConfig.class, ScenarioSpace::networks),
-                new Provider<>(Workload.class, ScenarioSpace::workloads));
+                new Provider<>(
+                        Scenario.class, simulated -> ExploredSpace.scenarios(simulated, RunningProperty.current())),
+                new Provider<>(
+                        FaultPlan.class,
+                        simulated -> ScenarioSpace.of(simulated).faultPlans()),
+                new Provider<>(
+                        Cluster.class, simulated -> ScenarioSpace.of(simulated).clusters()),
+                new Provider<>(
+                        NetworkConfig.class,
+                        simulated -> ScenarioSpace.of(simulated).networks()),
+                new Provider<>(
+                        Workload.class, simulated -> ScenarioSpace.of(simulated).workloads()));
     }
 
     @Override
@@ -49,7 +56,7 @@ public final class LockstepDomain implements DomainContext {
     }
 
     /** Provides the arbitraries for one type. */
-    private record Provider<T>(Class<T> type, Function<ScenarioSpace, Arbitrary<T>> arbitraries)
+    private record Provider<T>(Class<T> type, Function<Simulated, Arbitrary<T>> arbitraries)
             implements ArbitraryProvider {
 
         @Override
@@ -64,7 +71,7 @@ public final class LockstepDomain implements DomainContext {
                 throw new IllegalArgumentException("scenario=" + simulated.scenario()
                         + " must annotate a parameter of type Scenario, not " + type.getSimpleName());
             }
-            return Set.of(arbitraries.apply(ScenarioSpace.of(simulated)));
+            return Set.of(arbitraries.apply(simulated));
         }
     }
 

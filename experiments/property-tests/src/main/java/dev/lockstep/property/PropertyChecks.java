@@ -30,7 +30,7 @@ final class PropertyChecks {
     private PropertyChecks() {}
 
     /** Executes a property and, unless it fails, prints what its runs checked. */
-    static PropertyExecutionResult around(String name, Method method, PropertyExecutor property) {
+    static PropertyExecutionResult around(String name, Method method, Omissions omissions, PropertyExecutor property) {
         PropertyChecks checks = new PropertyChecks();
         CURRENT.set(checks);
         try {
@@ -46,6 +46,7 @@ final class PropertyChecks {
             checks.attacks
                     .unavailable(method)
                     .forEach(note -> ConsoleText.standardOutput().println("note: " + note));
+            omissions.lines().forEach(ConsoleText.standardOutput()::println);
             return result;
         } finally {
             CURRENT.remove();

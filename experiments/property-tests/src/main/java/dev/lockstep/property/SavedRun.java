@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -43,12 +44,10 @@ record SavedRun(List<String> trace, List<String> links) {
      * @param isCutShort whether to say how shrinking can be continued
      */
     static SavedRun of(TriedRun tried, Path directory, String qualifier, Throwable failure, boolean isCutShort) {
-        Run run = Runner.prepare(tried.scenario(), tried.seed());
-        RunResult result = run.execute(ProgressListener.NONE);
-        if (result.held() && failure instanceof ViolationError) {
+        Capsule capsule = capsule(tried, failure).orElse(null);
+        if (capsule == null) {
             return unsaved("no check failed when the same scenario and seed ran again, so the run is nondeterministic");
         }
-        Capsule capsule = result.held() ? Capsule.ofAssertion(run, result, text(failure)) : Capsule.of(run, result);
         return of(capsule, directory, qualifier, (links, file) -> {
             links.add("replay   " + command("replay", file, capsule));
             if (isCutShort) {
@@ -61,6 +60,18 @@ record SavedRun(List<String> trace, List<String> links) {
                                         : command("shrink", file, capsule)));
             }
         });
+    }
+
+    /** Repeats a run of a failed property. Returns empty if its violation does not recur. */
+    static Optional<Capsule> capsule(TriedRun tried, Throwable failure) {
+        Run run = Runner.prepare(tried.scenario(), tried.seed());
+        RunResult result = run.execute(ProgressListener.NONE);
+        if (!result.held()) {
+            return Optional.of(Capsule.of(run, result));
+        }
+        return failure instanceof ViolationError
+                ? Optional.empty()
+                : Optional.of(Capsule.ofAssertion(run, result, text(failure)));
     }
 
     /** Saves a capsule for a test that is not a property, with the line of Java that replays it. */

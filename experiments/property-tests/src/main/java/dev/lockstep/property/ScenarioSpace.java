@@ -239,11 +239,11 @@ record ScenarioSpace(
     }
 
     /**
-     * Returns scenarios with generated options.
+     * Returns bounded runs, which obey the defaults of all attributes too, unlike those of {@link ExploredSpace}.
      *
      * @throws IllegalArgumentException if there is no protocol, or it does not support one of the cluster sizes
      */
-    Arbitrary<Scenario> scenarios() {
+    GeneratedArbitrary<Scenario> scenarios() {
         distinctSizes().forEach(size -> FixedFields.in(baseline(new Cluster(size, clients)), set));
         Scenario simplest = baseline(new Cluster(sizes.get(0), 1));
         FaultPlanGenerator plans = plans(
@@ -255,13 +255,20 @@ record ScenarioSpace(
                 Suppliers.memoize(() -> faults > 0 && kinds.contains(FaultKind.OTHER)
                         ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
                         : unknown);
+        FixedFields simplifier = simplifier(liveness ? null : tail(recovery));
         return new GeneratedArbitrary<>(
                 random -> withFixedFields(scenario(plans, stepCounts.get(), isShortRun(random), random)),
                 edges(simplest).stream().map(this::withFixedFields).toList(),
-                new FixedFields(
-                        set,
-                        new ScenarioSimplifier(new Frame(
-                                distinctSizes(), FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
+                scenario -> simplifier);
+    }
+
+    /** Returns the smallest cluster with the fixed fields, and without generated faults. */
+    Scenario simplest() {
+        return FixedFields.in(baseline(new Cluster(sizes.get(0), 1)), set);
+    }
+
+    FixedFields simplifier(@Nullable Duration quietEnd) {
+        return new FixedFields(set, new ScenarioSimplifier(new Frame(distinctSizes(), simplest(), quietEnd)));
     }
 
     /** Also removes the faults outside a {@code faultModel}, which edge cases and excerpts of plans may have. */
@@ -295,7 +302,7 @@ record ScenarioSpace(
         return duration.minus(tail(recovery));
     }
 
-    private Cluster cluster(Random random) {
+    Cluster cluster(Random random) {
         return new Cluster(sizes.get(random.nextInt(sizes.size())), clients == 0 ? 0 : 1 + random.nextInt(clients));
     }
 
@@ -377,7 +384,7 @@ record ScenarioSpace(
         return linearizability ? checks.withLinearizability() : checks;
     }
 
-    private FaultPlanGenerator plans(FaultCatalog.Factory catalogs) {
+    FaultPlanGenerator plans(FaultCatalog.Factory catalogs) {
         // the last quarter is fault-free, so that runs also exercise recovery
         Duration quarter = duration.dividedBy(4);
         Duration healBy = healBy(duration);

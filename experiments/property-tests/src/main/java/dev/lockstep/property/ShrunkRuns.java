@@ -1,6 +1,7 @@
 package dev.lockstep.property;
 
 import dev.lockstep.property.TriedRuns.TriedRun;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.ShrinkListener;
@@ -9,6 +10,7 @@ import dev.lockstep.shrink.Shrunk;
 import java.time.Duration;
 import java.util.List;
 import net.jqwik.api.Shrinkable;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.FalsifiedSample;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +26,17 @@ record ShrunkRuns(
 
     private static final ShrinkLimits LIMITS = new ShrinkLimits(1_000, Duration.ofSeconds(10), 1);
 
+    /** Includes the ten seconds that jqwik has not used. */
+    private static final ShrinkLimits DEFERRED = new ShrinkLimits(1_000, Duration.ofSeconds(20), 1);
+
+    private static final ShrinkLimits FULL = new ShrinkLimits(Integer.MAX_VALUE, Duration.ofDays(1), 1);
+
     /**
      * Continues where jqwik ended, with the shrinker of exploration: unlike jqwik, it sees the failed run, so it can turn
      * the workload into single operations and triggers into plain faults. jqwik's sample stays as it is, so that it still
      * fails when jqwik repeats it. A scenario that the property has built itself is not changed.
      */
-    static ShrunkRuns of(PropertyExecutionResult result, List<TriedRun> runs) {
+    static ShrunkRuns of(PropertyExecutionResult result, List<TriedRun> runs, ShrinkingMode mode) {
         FalsifiedSample sample = result.shrunkSample()
                 .map(FalsifiedSample.class::cast)
                 .or(result::originalSample)
@@ -49,16 +56,23 @@ record ShrunkRuns(
                 if (part instanceof ShrinkableValue<?> value
                         && value.simplifier() instanceof FixedFields fields
                         && error.scenario().equals(value.value())) {
-                    return continued(error, fields, runs);
+                    return continued(error, fields, runs, LIMITS);
+                } else if (part instanceof ShrinkableValue<?> value
+                        && value.simplifier() instanceof ExploredSpace.Deferring deferring
+                        && deferring.property().defersShrinking()
+                        && value.value() instanceof Scenario scenario
+                        && scenario.options().equals(error.scenario().options())) {
+                    return continued(error, deferring.fields(), runs, mode == ShrinkingMode.FULL ? FULL : DEFERRED);
                 }
             }
         }
         return new ShrunkRuns(runs, isCutShort, null);
     }
 
-    private static ShrunkRuns continued(ViolationError error, FixedFields fields, List<TriedRun> runs) {
+    private static ShrunkRuns continued(
+            ViolationError error, FixedFields fields, List<TriedRun> runs, ShrinkLimits limits) {
         try {
-            Shrunk shrunk = new Shrinker(LIMITS)
+            Shrunk shrunk = new Shrinker(limits)
                     .constrainedBy(fields, fields::holdIn)
                     .shrink(error.scenario(), error.seed(), error.violation(), ShrinkListener.NONE);
             TriedRun simplest = new TriedRun(

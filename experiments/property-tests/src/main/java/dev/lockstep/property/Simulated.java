@@ -12,7 +12,11 @@ import java.lang.annotation.Target;
  * {@code FaultPlan}, {@code NetworkConfig}, {@code Workload} or {@code Cluster}. A {@code Scenario} parameter requires
  * this annotation, because it names the protocol or a scenario file.
  *
- * <p>Before the first try, six pilot runs with fixed seeds and no checks discover the messages, events and timers that
+ * <p>Most tries of a {@code Scenario} parameter are runs of {@code lockstep explore}, with administrative actions and liveness checks.
+ * Only the attributes that are written restrict them, even if the value equals the default. The other tries are bounded runs,
+ * which obey the defaults too.
+ *
+ * <p>A few pilot runs with fixed seeds and no checks discover the messages, events and timers that
  * faults can name.
  */
 @Documented
@@ -39,7 +43,7 @@ public @interface Simulated {
     /** The maximum number of client nodes. There is always at least one. */
     int clients() default 3;
 
-    /** The virtual duration of a run, such as {@code 20s}. Shrinking may shorten it. */
+    /** The virtual duration of a run, such as {@code 20s}. Shrinking may shorten it. If it is written, all tries are bounded runs. */
     String duration() default "20s";
 
     /** The maximum number of faults in a plan. A trigger counts as one, however often it fires. */
@@ -79,6 +83,7 @@ public @interface Simulated {
      * Whether runs end as in exploration, with its checks of the protocol's liveness and convergence bounds. A run then lasts until
      * their deadlines, so {@link #duration} limits only the fault-injection phase, and a minority of the replicas may stay faulty.
      * The deadlines hold only for the scenario as generated: change it with {@link #set}, not in the property.
+     * If omitted, only the runs of exploration have these checks, and only if the property does not change them.
      */
     boolean liveness() default false;
 

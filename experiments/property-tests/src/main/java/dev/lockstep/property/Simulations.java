@@ -2,7 +2,6 @@ package dev.lockstep.property;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.ApplicationChecks;
 import java.nio.file.Path;
@@ -19,16 +18,18 @@ public final class Simulations {
      * scenario requires it: see {@link RunResult#checks}. An undecided invariant of the application fails the test, unless another
      * run of the same property decides it.
      *
+     * <p>A {@link Simulated} parameter that comes from exploration and is unchanged runs as it would there, with liveness checks.
+     *
      * @param seed determines every random choice of the run
      * @throws ViolationError if a check of the scenario failed
      */
     public static RunResult check(Scenario scenario, long seed) {
-        TriedRuns.add(scenario, seed);
-        RunResult result = Runner.run(scenario, seed);
+        ExploredTry.Finished run = ExploredTry.run(scenario, seed);
+        RunResult result = run.result();
         PropertyChecks.attacks().add(scenario, result);
         PropertyChecks.add(result, ApplicationChecks.names(scenario));
         if (!result.held()) {
-            throw new ViolationError(scenario, seed, result.violations().get(0));
+            throw new ViolationError(run.scenario(), seed, result.violations().get(0));
         }
         return result;
     }

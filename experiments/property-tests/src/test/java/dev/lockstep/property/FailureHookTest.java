@@ -36,11 +36,13 @@ class FailureHookTest {
         assertThat(capsule.resolvedScenario().workload()).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(capsule.resolvedScenario().network()).isEqualTo(NetworkConfig.defaults());
         assertThat(run.linesInMaven()).isLessThanOrEqualTo(40);
+        assertThat(run.lines().get(0)).startsWith("Always.tenAnswersAreTooMany failed: violation of answer-limit");
+        assertThat(run.lines().get(1)).matches("saved .*unshrunk.*json .until shrinking ends.");
         assertLastLinesSayWhatIsLeftAndHowToReplayIt(run.lines());
     }
 
     private void assertLastLinesSayWhatIsLeftAndHowToReplayIt(List<String> lines) throws IOException {
-        assertThat(lines).anyMatch(line -> line.matches("faults   none( of \\d left after shrinking)?"));
+        assertThat(lines).anyMatch(line -> line.matches("faults   none( of \\d+ left after shrinking)?"));
         assertThat(lines.get(lines.size() - 4)).as("the end of the story").contains("answer-limit is violated");
         assertThat(lines.get(lines.size() - 3)).isEqualTo("capsule  " + onlyFile());
         Path picture = Path.of(onlyFile().toString().replaceFirst("json$", "html"));
@@ -201,6 +203,7 @@ class FailureHookTest {
         assertThat(run.failure()).isEmpty();
         assertThat(run.printed())
                 .containsPattern("not enabled: .*linearizability")
+                .contains("note: left out: enumerated, mutated runs (only in explore)")
                 .doesNotContain("capsule");
         assertThat(files()).isEmpty();
     }

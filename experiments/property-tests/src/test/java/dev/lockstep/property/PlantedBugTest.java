@@ -25,8 +25,8 @@ class PlantedBugTest {
 
         Capsule capsule = capsuleOf(run);
         assertThat(capsule.violation().invariant()).isEqualTo("term-monotonic");
-        assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d left after shrinking"));
-        assertThat(capsule.faults().toString()).matches("(crash|stop) node \\d at \\w+, restart after \\d+[mu]s");
+        assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d+ left after shrinking"));
+        assertThat(capsule.faults().toString()).matches("(crash|stop) node \\d at [\\w.]+, restart after \\d+[mu]s");
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 
@@ -37,7 +37,7 @@ class PlantedBugTest {
 
         Capsule capsule = capsuleOf(run);
         assertThat(capsule.violation().invariant()).isEqualTo("stored-stays");
-        assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d left after shrinking"));
+        assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d+ left after shrinking"));
         assertThat(capsule.faults().toString()).matches("crash node \\d at .*, restart after .*, disk LOSE_UNSYNCED");
         assertThat(capsule.resolvedScenario().workload())
                 .isInstanceOfSatisfying(

@@ -122,12 +122,17 @@ public final class GuidedStrategy implements Strategy {
     }
 
     private Draft draft(RunFamily family, long seed) {
-        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
         SortedMap<StepType, Integer> steps = switch (family) {
             case LONG -> longSteps;
             case EPISODES -> episodeSteps;
             default -> shortSteps;
         };
+        return draft(family, seed, steps);
+    }
+
+    /** Plans a run of one family, whose triggers and message faults name the given steps. */
+    public Draft draft(RunFamily family, long seed, SortedMap<StepType, Integer> steps) {
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
         return switch (family) {
             case ENUMERATED -> Objects.requireNonNull(enumeration).next(seed, steps);
             case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
@@ -144,7 +149,12 @@ public final class GuidedStrategy implements Strategy {
         };
     }
 
-    private Map<RunFamily, Double> priorities() {
+    public Set<RunFamily> families() {
+        return families;
+    }
+
+    /** Returns the families that have a run to offer now, each with its relative part of the budget. */
+    public Map<RunFamily, Double> priorities() {
         Map<RunFamily, Double> priorities = new EnumMap<>(RunFamily.class);
         families.forEach(family -> priorities.put(family, family.priority));
         if (enumeration == null || !enumeration.hasNext()) {

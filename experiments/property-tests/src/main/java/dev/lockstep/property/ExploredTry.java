@@ -1,0 +1,162 @@
+package dev.lockstep.property;
+
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.explore.generate.EarlyEnd;
+import dev.lockstep.explore.generate.Trials;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scenarios of one try that come from exploration. Their deadlines hold only as generated, so the property receives them
+ * without, and {@link Simulations#check} restores the deadlines of a scenario that is unchanged.
+ */
+final class ExploredTry {
+
+    /** Begins the description of such a scenario, and survives shrinking. */
+    private static final String MARK = "[explore] ";
+
+    private static final ThreadLocal<ExploredTry> CURRENT = new ThreadLocal<>();
+
+    private final RunningProperty property;
+
+    /** The generated scenario for each one that the property has received. */
+    private final Map<Scenario, Scenario> generated = new HashMap<>();
+
+    private boolean hasRun;
+    private boolean hasRunUnchanged;
+    private boolean isUndecided;
+    private @Nullable Finished failedAsGenerated;
+
+    /** A run and its result. */
+    record Finished(Scenario scenario, RunResult result) {}
+
+    ExploredTry(RunningProperty property) {
+        this.property = property;
+    }
+
+    static Scenario marked(Scenario scenario) {
+        return scenario.toBuilder().description(MARK + scenario.description()).unvalidated();
+    }
+
+    static boolean isExplored(Scenario scenario) {
+        return scenario.description().startsWith(MARK);
+    }
+
+    static Scenario withoutDeadlines(Scenario scenario) {
+        Checks checks = RecordCopy.with(RecordCopy.with(scenario.checks(), "recovery", null), "synchronousHop", null);
+        return scenario.toBuilder()
+                .checks(checks.withLiveness(null).withoutWatchdog())
+                .unvalidated();
+    }
+
+    /** Executes the try, and discards it if it fails for a reason that the generator may have caused. */
+    TryExecutionResult execute(TryExecutor attempt, List<Object> parameters) {
+        List<Object> received = new ArrayList<>(parameters);
+        for (int i = 0; i < received.size(); i++) {
+            if (received.get(i) instanceof Scenario scenario && isExplored(scenario)) {
+                Scenario visible = property.hidesDeadlines(i) ? withoutDeadlines(scenario) : scenario;
+                generated.put(visible, scenario);
+                received.set(i, visible);
+            }
+        }
+        CURRENT.set(this);
+        try {
+            return generated.isEmpty() ? attempt.execute(parameters) : reviewed(attempt.execute(received));
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    private TryExecutionResult reviewed(TryExecutionResult result) {
+        if (hasRun && !hasRunUnchanged && !generated.keySet().containsAll(generated.values())) {
+            property.omissions().add("liveness bounds (the property changes the scenario; use set instead)");
+        }
+        Throwable failure = result.throwable().orElseGet(() -> new AssertionError("the property returned false"));
+        if (!result.isFalsified() || failure instanceof ViolationError) {
+            return result;
+        }
+        if ((isUndecided && failure instanceof AssertionError)
+                || (!hasRun && failure instanceof IllegalArgumentException)) {
+            property.omissions()
+                    .discard(
+                            isUndecided ? "an assertion failed on an undecided run" : "the changed scenario is invalid",
+                            failure);
+            // jqwik would search all simplifications of an invalid shrinking candidate
+            return property.isFalsified() ? TryExecutionResult.satisfied() : TryExecutionResult.invalid();
+        }
+        return result;
+    }
+
+    /** Returns whether a violation is that of a scenario which the property has not changed. */
+    boolean isAsGenerated(ViolationError error) {
+        return failedAsGenerated != null && failedAsGenerated.scenario.equals(error.scenario());
+    }
+
+    /** Runs a scenario, as exploration would if it is one of the current try. */
+    static Finished run(Scenario scenario, long seed) {
+        ExploredTry current = CURRENT.get();
+        return current == null ? new Finished(scenario, Runner.run(scenario, seed)) : current.runInTry(scenario, seed);
+    }
+
+    private Finished runInTry(Scenario scenario, long seed) {
+        Scenario complete = generated.get(scenario);
+        TriedRuns.add(complete == null ? scenario : complete, seed);
+        hasRun = true;
+        hasRunUnchanged |= complete != null;
+        Finished finished = complete == null ? toItsEnd(scenario, seed) : asExplored(complete, seed);
+        isUndecided |= isExplored(scenario) && finished.result.held() && finished.result.status() != CheckStatus.PASSED;
+        if (complete != null && !finished.result.held()) {
+            failedAsGenerated = finished;
+        }
+        return finished;
+    }
+
+    private Finished toItsEnd(Scenario scenario, long seed) {
+        return new Finished(scenario, Runner.prepare(scenario, seed).execute(property.progress()));
+    }
+
+    /** Returns the run itself, unless it passes and one of its prolonged stalls fails. */
+    private Finished asExplored(Scenario scenario, long seed) {
+        Scenario unmarked = scenario.toBuilder()
+                .description(scenario.description().substring(MARK.length()))
+                .unvalidated();
+        // the trials of a shrinking candidate are no longer as generated
+        if (!Trials.areIn(unmarked) || property.isFalsified()) {
+            return untilSettled(scenario, seed);
+        }
+        Trials trials = new Trials(unmarked, seed);
+        RunResult result = Runner.prepare(scenario, seed, List.of(trials)).execute(property.progress());
+        for (Scenario stall : result.held() ? trials.prolonged(unmarked) : List.<Scenario>of()) {
+            Finished prolonged = untilSettled(stall, seed);
+            if (!prolonged.result.held()) {
+                return prolonged;
+            }
+            PropertyChecks.add(prolonged.result, List.of());
+        }
+        return new Finished(scenario, result);
+    }
+
+    private Finished untilSettled(Scenario scenario, long seed) {
+        if (!EarlyEnd.isAllowed(scenario, seed)) {
+            return toItsEnd(scenario, seed);
+        }
+        EarlyEnd end = new EarlyEnd(scenario);
+        Run run = Runner.prepare(scenario, seed, List.of(end));
+        RunResult result = run.execute(ProgressListener.both(property.progress(), end.stopping(run)));
+        return end.hasStopped() && result.status() != CheckStatus.PASSED
+                ? toItsEnd(scenario, seed)
+                : new Finished(scenario, result);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.property;
+
+import dev.lockstep.explore.guided.RunFamily;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What a passing property has not tested, compared with exploration. */
+final class Omissions {
+
+    private final Set<String> excluded = new LinkedHashSet<>();
+    private final Set<RunFamily> offered = EnumSet.noneOf(RunFamily.class);
+    private final Set<RunFamily> sampled = EnumSet.noneOf(RunFamily.class);
+    private final Map<String, List<String>> discarded = new TreeMap<>();
+
+    void add(String omission) {
+        excluded.add(omission);
+    }
+
+    /** Records the families that exploration would run. */
+    void offer(Set<RunFamily> families) {
+        offered.addAll(families);
+    }
+
+    void sampled(RunFamily family) {
+        sampled.add(family);
+    }
+
+    void discard(String reason, Throwable failure) {
+        discarded.computeIfAbsent(reason, first -> new ArrayList<>()).add(Abridge.oneLine(failure.toString()));
+    }
+
+    List<String> lines() {
+        List<String> all = new ArrayList<>(excluded);
+        missing(false).ifPresent(names -> all.add(names + " (too few tries, or excluded by an attribute)"));
+        missing(true).ifPresent(names -> all.add(names + " (only in explore)"));
+        List<String> lines = new ArrayList<>();
+        all.forEach(omission -> lines.add("note: left out: " + omission));
+        discarded.forEach((reason, failures) -> lines.add("note: discarded " + failures.size()
+                + (failures.size() == 1 ? " try" : " tries") + " because " + reason + ": " + failures.get(0)));
+        return lines;
+    }
+
+    private Optional<String> missing(boolean needsFeedback) {
+        return offered.stream()
+                .filter(family -> !sampled.contains(family) && ExploredSpace.needsFeedback(family) == needsFeedback)
+                .map(family -> family.name().toLowerCase(Locale.ROOT))
+                .reduce((one, other) -> one + ", " + other)
+                .map(names -> names + " runs");
+    }
+}

@@ -1,0 +1,139 @@
+package dev.lockstep.property;
+
+import com.google.common.collect.Sets;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.property.TriedRuns.TriedRun;
+import dev.lockstep.scenario.ConsoleProgress;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ConsoleText;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of a property: what its generators and tries share, and what it prints before it ends. */
+final class RunningProperty {
+
+    private static final ThreadLocal<RunningProperty> CURRENT = new ThreadLocal<>();
+
+    private final String name;
+    private final Method method;
+    private final ConsoleProgress progress;
+    private final Omissions omissions = new Omissions();
+    private int tries;
+    private @Nullable Path unshrunk;
+
+    // jqwik shrinks on another thread
+    private volatile boolean isFalsified;
+    private volatile boolean defersShrinking;
+
+    RunningProperty(String name, Method method) {
+        this.name = name;
+        this.method = method;
+        this.progress = new ConsoleProgress(name);
+    }
+
+    /** Returns the property for which this thread generates values. */
+    static @Nullable RunningProperty current() {
+        return CURRENT.get();
+    }
+
+    PropertyExecutionResult execute(PropertyExecutor property) {
+        CURRENT.set(this);
+        try {
+            return PropertyChecks.around(name, method, omissions, property);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** Returns the attributes that the parameters with this annotation, or their file, set; empty if that is unknown. */
+    Optional<Set<String>> writtenAttributes(Simulated simulated) {
+        Parameter[] parameters = method.getParameters();
+        boolean fileSetsDuration =
+                !simulated.scenario().isEmpty() && SimulatedFile.of(simulated).setsDuration();
+        return IntStream.range(0, parameters.length)
+                .filter(i -> parameters[i].getType() == Scenario.class
+                        && simulated.equals(parameters[i].getAnnotation(Simulated.class)))
+                .mapToObj(i -> WrittenAttributes.of(method, i))
+                .flatMap(Optional::stream)
+                .reduce(Sets::union)
+                .map(written -> fileSetsDuration ? Sets.union(written, Set.of("duration")) : written);
+    }
+
+    /** Returns whether a parameter is generated, and has not requested its deadlines. */
+    boolean hidesDeadlines(int parameter) {
+        Simulated simulated = method.getParameters()[parameter].getAnnotation(Simulated.class);
+        return simulated != null && !simulated.liveness();
+    }
+
+    Omissions omissions() {
+        return omissions;
+    }
+
+    void beginTry() {
+        tries++;
+    }
+
+    /** Returns a listener that prints a line now and then, also within one long run. */
+    ProgressListener progress() {
+        progress.update(isFalsified ? "shrinking" : "try " + tries);
+        return ProgressListener.polling(progress::poll);
+    }
+
+    /** Prints progress while a failure is shrunk further and explained. */
+    <T> T reporting(Supplier<T> report) {
+        if (!isFalsified) {
+            return report.get();
+        }
+        progress.update("shrinking");
+        T result = progress.during(report);
+        if (unshrunk != null) {
+            unshrunk.toFile().delete();
+        }
+        return result;
+    }
+
+    boolean isFalsified() {
+        return isFalsified;
+    }
+
+    /** Returns whether jqwik leaves all shrinking to {@link ShrunkRuns}. */
+    boolean defersShrinking() {
+        return defersShrinking;
+    }
+
+    /** Prints and saves the first failure, so that it survives a build that is cancelled during shrinking. */
+    void falsify(Throwable failure, TriedRun run, boolean isAsGenerated) {
+        isFalsified = true;
+        defersShrinking = isAsGenerated;
+        print(name + " failed: "
+                + Abridge.oneLine(
+                        failure instanceof ViolationError error
+                                ? error.violation().text()
+                                : failure.toString()));
+        try {
+            SavedRun.capsule(run, failure).ifPresent(capsule -> {
+                unshrunk = capsule.write(FailureReport.directory(name), "unshrunk");
+                print("saved    " + unshrunk + " (until shrinking ends)");
+            });
+        } catch (InvalidInputException | RunFailedException reportedAfterShrinking) {
+            // the report saves its runs in the same way
+        }
+    }
+
+    private static void print(String line) {
+        PrintStream out = ConsoleText.standardOutput();
+        out.println(line);
+        out.flush();
+    }
+}

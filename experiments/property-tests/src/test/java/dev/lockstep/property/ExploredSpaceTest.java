@@ -1,0 +1,168 @@
+package dev.lockstep.property;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Shrinkable;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutionResult.Status;
+import net.jqwik.api.lifecycle.TryExecutor;
+import org.junit.jupiter.api.Test;
+
+class ExploredSpaceTest {
+
+    interface Parameters {
+        void defaults(@Simulated(protocol = "echo") Scenario scenario);
+
+        void fixedDuration(@Simulated(protocol = "echo", duration = "20s") Scenario scenario);
+
+        void older(@Simulated(protocol = "echo", set = "runtimeRevision=5") Scenario scenario);
+
+        void crashes(@Simulated(protocol = "raft", kinds = FaultKind.CRASH) Scenario scenario);
+
+        void limited(
+                @ForAll
+                        @Simulated(
+                                protocol = "raft",
+                                kinds = FaultKind.CRASH,
+                                nodes = 5,
+                                clients = 1,
+                                faults = 4,
+                                orderings = LinkOrdering.IN_ORDER,
+                                actions = 0,
+                                liveness = false)
+                        Scenario scenario);
+    }
+
+    @Test
+    void triesHaveActionsAndDeadlinesByDefault() {
+        assertThat(sample("crashes", 20))
+                .anyMatch(scenario -> !scenario.administration().isEmpty())
+                .anyMatch(scenario -> scenario.checks().synchronousHop() != null);
+    }
+
+    @Test
+    void writtenAttributesApplyEvenIfTheyEqualTheirDefaults() {
+        assertThat(sample("limited", 15)).anyMatch(ExploredTry::isExplored).allSatisfy(scenario -> {
+            assertThat(scenario.cluster()).isEqualTo(new Cluster(5, 1));
+            assertThat(scenario.network().ordering()).isEqualTo(LinkOrdering.IN_ORDER);
+            assertThat(scenario.administration()).isEmpty();
+            assertThat(scenario.checks().synchronousHop()).isNull();
+            assertThat(scenario.checks().liveness()).isNull();
+            assertThat(scenario.faults().flattened().filter(fault -> !(fault instanceof Fault.Heal)))
+                    .hasSizeLessThanOrEqualTo(4)
+                    .allMatch(fault -> FaultKind.of(fault) == FaultKind.CRASH);
+        });
+    }
+
+    @Test
+    void aDurationOrAnOlderRevisionGivesOnlyBoundedRuns() {
+        for (String name : List.of("fixedDuration", "older")) {
+            assertThat(sample(name, 3))
+                    .isEqualTo(values(ScenarioSpace.of(annotation(name)).scenarios(), 3));
+        }
+    }
+
+    @Test
+    void theSeedDeterminesTheTries() {
+        assertThat(sample("crashes", 4)).isEqualTo(sample("crashes", 4));
+    }
+
+    @Test
+    void onlyAnUnchangedScenarioHasItsDeadlines() {
+        Scenario late = ExploredTry.marked(echo().checks(Checks.defaults().withRecovery(Duration.ofNanos(1)))
+                .build());
+        RunningProperty property = property("defaults");
+
+        assertThat(attempt(property, late, scenario -> Simulations.check(scenario, 1)))
+                .isEqualTo(Status.FALSIFIED);
+        assertThat(attempt(
+                        property,
+                        late,
+                        scenario ->
+                                Simulations.check(scenario.toBuilder().nodes(4).build(), 1)))
+                .isEqualTo(Status.SATISFIED);
+        assertThat(property.omissions().lines()).singleElement().asString().contains("left out: liveness bounds");
+    }
+
+    @Test
+    void anAssertionOnAnUndecidedRunOfExplorationDiscardsTheTry() {
+        Scenario undecided = echo().checks(Checks.defaults().withRecovery(Duration.ofHours(1)))
+                .fault(Faults.atStart().node(0).crash())
+                .build();
+        Consumer<Scenario> body =
+                scenario -> assertThat(Simulations.check(scenario, 1).status()).isEqualTo(CheckStatus.PASSED);
+        RunningProperty property = property("defaults");
+
+        assertThat(attempt(property, undecided, body)).isEqualTo(Status.FALSIFIED);
+        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.INVALID);
+        assertThat(property.omissions().lines()).singleElement().asString().contains("discarded 1 try");
+    }
+
+    @Test
+    void aChangeThatDoesNotFitARunOfExplorationDiscardsTheTry() {
+        Consumer<Scenario> body = scenario ->
+                scenario.toBuilder().fault(Faults.atStart().node(99).crash()).build();
+
+        assertThat(attempt(property("defaults"), ExploredTry.marked(echo().build()), body))
+                .isEqualTo(Status.INVALID);
+    }
+
+    private static ScenarioBuilder echo() {
+        return Scenario.builder("echo").nodes(3).duration(Duration.ofSeconds(3));
+    }
+
+    private static Status attempt(RunningProperty property, Scenario scenario, Consumer<Scenario> body) {
+        TryExecutor executor = parameters -> {
+            try {
+                body.accept((Scenario) parameters.get(0));
+                return TryExecutionResult.satisfied();
+            } catch (AssertionError | RuntimeException e) {
+                return TryExecutionResult.falsified(e);
+            }
+        };
+        return PropertyChecks.ignoring(() -> new ExploredTry(property).execute(executor, List.of(scenario)))
+                .status();
+    }
+
+    private List<Scenario> sample(String name, int count) {
+        return values(ExploredSpace.scenarios(annotation(name), property(name)), count);
+    }
+
+    private static List<Scenario> values(Arbitrary<Scenario> scenarios, int count) {
+        return scenarios.generator(1).stream(new Random(1))
+                .limit(count)
+                .map(Shrinkable::value)
+                .toList();
+    }
+
+    private RunningProperty property(String name) {
+        return new RunningProperty(name, method(name));
+    }
+
+    private static Simulated annotation(String name) {
+        return method(name).getParameters()[0].getAnnotation(Simulated.class);
+    }
+
+    private static Method method(String name) {
+        return Stream.of(Parameters.class.getMethods())
+                .filter(method -> method.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
