@@ -87,7 +87,7 @@ final class ExploredTry {
         if (!result.isFalsified() || failure instanceof ViolationError) {
             return result;
         }
-        if ((isUndecided && failure instanceof AssertionError)
+        if ((isUndecided && failure instanceof AssertionError && property.excusesUndecidedTry())
                 || (!hasRun && failure instanceof IllegalArgumentException)) {
             property.omissions()
                     .discard(

@@ -25,16 +25,22 @@ final class RunningProperty {
 
     private static final ThreadLocal<RunningProperty> CURRENT = new ThreadLocal<>();
 
+    // Correct protocols leave about one explored run in a hundred undecided.
+    private static final int ALWAYS_EXCUSED = 2;
+    private static final int TRIES_PER_EXCUSE = 25;
+
     private final String name;
     private final Method method;
     private final ConsoleProgress progress;
     private final Omissions omissions = new Omissions();
     private int tries;
+    private int excused;
     private @Nullable Path unshrunk;
 
     // jqwik shrinks on another thread
     private volatile boolean isFalsified;
     private volatile boolean defersShrinking;
+    private volatile boolean hasNoExcuseLeft;
 
     RunningProperty(String name, Method method) {
         this.name = name;
@@ -82,6 +88,14 @@ final class RunningProperty {
 
     void beginTry() {
         tries++;
+    }
+
+    /** Counts an assertion that failed on an undecided run, and returns whether such tries are still rare enough to discard. */
+    boolean excusesUndecidedTry() {
+        if (!isFalsified) {
+            hasNoExcuseLeft = ++excused > ALWAYS_EXCUSED + tries / TRIES_PER_EXCUSE;
+        }
+        return !hasNoExcuseLeft;
     }
 
     /** Returns a listener that prints a line now and then, also within one long run. */

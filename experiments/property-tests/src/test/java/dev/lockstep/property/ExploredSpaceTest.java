@@ -101,7 +101,7 @@ class ExploredSpaceTest {
     }
 
     @Test
-    void anAssertionOnAnUndecidedRunOfExplorationDiscardsTheTry() {
+    void onlyAFewAssertionsOnUndecidedRunsOfExplorationAreDiscarded() {
         Scenario undecided = echo().checks(Checks.defaults().withRecovery(Duration.ofHours(1)))
                 .fault(Faults.atStart().node(0).crash())
                 .build();
@@ -112,6 +112,8 @@ class ExploredSpaceTest {
         assertThat(attempt(property, undecided, body)).isEqualTo(Status.FALSIFIED);
         assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.INVALID);
         assertThat(property.omissions().lines()).singleElement().asString().contains("discarded 1 try");
+        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.INVALID);
+        assertThat(attempt(property, ExploredTry.marked(undecided), body)).isEqualTo(Status.FALSIFIED);
     }
 
     @Test
