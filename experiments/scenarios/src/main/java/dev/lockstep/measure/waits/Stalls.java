@@ -1,5 +1,6 @@
 package dev.lockstep.measure.waits;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -72,6 +73,11 @@ public final class Stalls implements Invariant {
         if (group.isClient(node)) {
             waits.follow(timeNanos, node, event, waits.operationOf(timeNanos, event));
         }
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(next, "periods");
     }
 
     private boolean isStalledSince(long fromNanos) {

@@ -11,6 +11,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.measure.waits.Stalls;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;
@@ -131,7 +132,7 @@ public final class Trials implements Observer {
     }
 
     private static Fault permanent(Fault fault) {
-        return Stream.of(fault.getClass().getRecordComponents())
+        return RecordClass.of(fault.getClass()).components().stream()
                 .map(RecordComponent::getName)
                 .filter(name -> name.equals("lasts") || name.equals("restartAfter"))
                 .findFirst()
