@@ -177,6 +177,8 @@ final class EventSelector {
         for (int i = events.size() - 1; i >= 0; i--) {
             ObservedEvent observed = events.get(i);
             boolean isFault = observed.payload() instanceof NodeLifecycle.Crashed
+                    || observed.payload() instanceof NodeLifecycle.Exited
+                    || observed.payload() instanceof NodeLifecycle.Failed
                     || (observed.payload() instanceof FaultEvent.Began began && !(began.fault() instanceof Trigger));
             if (isFault && descriptions.get(i).weight() != Weight.DETAIL) {
                 nextFault = observed;
