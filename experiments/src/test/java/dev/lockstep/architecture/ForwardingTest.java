@@ -100,7 +100,9 @@ class ForwardingTest {
             new Exemption(
                     "GuidedStrategy.(combinations|draft|scenario) .*",
                     "its source generates unguided scenarios, which it changes"),
-            new Exemption("ClusterRoles.(interests|isDeferrable|observe) .*", "creates its own parts, one per group"),
+            new Exemption(
+                    "(ClusterRoles|Trials).(interests|isDeferrable|observe) .*",
+                    "creates its own parts, one per group"),
             new Exemption(
                     "(RaftInvariants|PbftInvariants|StreamedLinearizability).isDeferrable .*",
                     "its protocol allows deferred observers, which covers all parts"),

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdicts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class UserDeadlinesTest {
         assertThat(shrunk.faults().size()).isOne();
         assertThat(shrunk.duration()).isLessThan(failing.duration());
         Scenario fixed = Scenario.fromYaml(ScenarioText.of(shrunk).replace("echo", "raft"));
-        assertThat(Runner.run(fixed, 1).violations()).isEmpty();
+        Verdicts.assertPassed(Runner.run(fixed, 1));
     }
 
     @ParameterizedTest
