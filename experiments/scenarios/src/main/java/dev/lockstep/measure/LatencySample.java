@@ -12,7 +12,7 @@ final class LatencySample {
 
     static final int MAX_LISTED = 4_096;
 
-    private long[] listed = new long[64];
+    private long[] listed = new long[256];
     private int size;
     /** If present, it has all latencies, and none is listed. */
     private @Nullable Histogram histogram;
@@ -29,7 +29,7 @@ final class LatencySample {
         }
         int end = size + (int) count;
         if (end > listed.length) {
-            listed = Arrays.copyOf(listed, 2 * end);
+            listed = Arrays.copyOf(listed, MAX_LISTED);
         }
         while (size < end) {
             listed[size++] = nanos;

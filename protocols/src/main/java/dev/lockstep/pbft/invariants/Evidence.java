@@ -203,14 +203,17 @@ final class Evidence {
         }
 
         void add(int node, Vouched vouched) {
-            BitSet others = (BitSet) vouched.replicas().clone();
-            others.clear(node);
+
             for (Vote vote : votes) {
                 if (vote.digest == vouched.digest() && vote.view == vouched.view() && vote.kind == vouched.kind()) {
-                    vote.replicas.or(others);
+                    boolean isOwnVoteKnown = vote.replicas.get(node);
+                    vote.replicas.or(vouched.replicas());
+                    vote.replicas.set(node, isOwnVoteKnown);
                     return;
                 }
             }
+            BitSet others = (BitSet) vouched.replicas().clone();
+            others.clear(node);
             votes.add(new Vote(vouched.kind(), vouched.view(), vouched.digest(), others));
         }
 
