@@ -54,9 +54,17 @@ public final class OfferedLoad {
         // second half.
         Long late = requests.secondHalfShortfall();
         boolean hasLeveledOff = late != null
-                && scenario.workload().isSteady()
+                && mayHaveFilledIn(window, scenario)
                 && late <= Math.min(growth / 4, noise(arrivals / 2, perSecond, requests.latency()));
         return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
+    }
+
+    /** Returns whether the window opened less than one latency after the start of a steady load. */
+    private static boolean mayHaveFilledIn(WindowResult window, Scenario scenario) {
+        double loadedMillis =
+                window.fromSeconds() * 1e3 - scenario.workload().start().toMillis();
+        return scenario.workload().isSteady()
+                && loadedMillis < window.requests().latency().maxMillis();
     }
 
     /** Returns by how many requests the backlog of a stable system may grow during the given number of arrivals. */
