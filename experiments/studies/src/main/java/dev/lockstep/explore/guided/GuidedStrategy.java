@@ -58,6 +58,9 @@ public final class GuidedStrategy implements Strategy {
 
     private static final int FADING_RUNS = 32;
 
+    /** Episodes give no verdict on recovery, so they wait until a short exploration has had the runs that do. */
+    private static final int RUNS_BEFORE_EPISODES = 16;
+
     private final ClusterGenerator clusters;
     private final Set<RunFamily> families;
     private final SwarmStrategy swarm;
@@ -117,7 +120,11 @@ public final class GuidedStrategy implements Strategy {
         if (clusters.hasPinnedFaults()) {
             return swarm.draft(seed).notifying(corpus::offer);
         }
-        RunFamily family = scheduler.next(priorities());
+        Map<RunFamily, Double> priorities = priorities();
+        if (planned <= RUNS_BEFORE_EPISODES) {
+            priorities.remove(RunFamily.EPISODES);
+        }
+        RunFamily family = scheduler.next(priorities);
         return draft(family, seed).notifying(tried -> learn(family, seed, tried));
     }
 

@@ -62,7 +62,7 @@ public class EpisodeStrategyTest {
 
     @Test
     void theGuidedSearchIncludesEpisodes() {
-        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 8)))
+        assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 24)))
                 .anyMatch(Trials::areIn);
     }
 
