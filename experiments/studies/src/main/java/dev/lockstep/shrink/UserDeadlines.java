@@ -1,7 +1,7 @@
 package dev.lockstep.shrink;
 
-import com.google.common.collect.Comparators;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.data.Comparators;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.replication.CorrectReplicas;
