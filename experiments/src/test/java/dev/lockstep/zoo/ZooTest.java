@@ -79,7 +79,7 @@ class ZooTest {
         "swarm, raft, leads-without-a-quorum, leader-has-followers",
         "swarm, pbft, timeout-does-not-double, patience-doubles",
         "swarm, pbft, reads-at-any-time, reads-are-up-to-date",
-        "swarm, pbft, speaks-before-its-disk, reads-are-up-to-date",
+        "swarm, pbft, speaks-before-its-disk, remembers-promises",
         "swarm, pbft, commits-before-its-disk, node-failed",
         "swarm, pbft, joins-nobody, node-failed",
         "swarm, pbft, tentative-stays, node-failed",
