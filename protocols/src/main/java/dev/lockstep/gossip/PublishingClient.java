@@ -39,6 +39,9 @@ public final class PublishingClient implements Node {
     /** Each further round resends only this many items. Otherwise an open loop would cause quadratic traffic. */
     private static final int LIMITED_ROUND_ITEMS = 64;
 
+    /** The longest back-off, in retry timeouts. Without a limit, an item would wait as long after an outage as it did during it. */
+    private static final int MAX_BACKOFF = 4;
+
     private final Duration retryTimeout;
     private final Cluster cluster;
     private final long maxAgeNanos;
@@ -147,12 +150,17 @@ public final class PublishingClient implements Node {
             long waitedNanos = context.monotonicNanos() - item.sentNanos;
             boolean isLost = waitedNanos > 2 * slowestNanos;
             if (allowance(context).isHeavy()
-                    ? isLost && waitedNanos >= Math.max(retryTimeout.toNanos(), item.sentNanos - item.invokedNanos)
+                    ? isLost && waitedNanos >= backoffNanos(item)
                     : isLost || due.size() < minimum) {
                 due.add(item);
             }
         }
         return due;
+    }
+
+    private long backoffNanos(Pending item) {
+        long timeoutNanos = retryTimeout.toNanos();
+        return Math.max(timeoutNanos, Math.min(MAX_BACKOFF * timeoutNanos, item.sentNanos - item.invokedNanos));
     }
 
     private Allowance allowance(NodeContext context) {

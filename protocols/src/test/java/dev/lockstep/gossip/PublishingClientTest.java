@@ -71,4 +71,16 @@ class PublishingClientTest {
         client.timeout(context, ClientTimer.RETRY);
         return context.sent().size();
     }
+
+    @Test
+    void aLargeItemBacksOffForAtMostFourTimeouts() {
+        client.receive(context, NodeContext.ENVIRONMENT, new Invoke(8, new Put("k", Value.of("a".repeat(600)))));
+        for (int second = 1; second <= 40; second++) {
+            context.expire(ClientTimer.RETRY);
+            client.timeout(context, ClientTimer.RETRY);
+        }
+
+        // at 0, 1 and 2 s, and then every 4 s
+        assertThat(context.sent()).hasSize(13);
+    }
 }
