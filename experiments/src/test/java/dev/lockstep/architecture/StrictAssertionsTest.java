@@ -59,7 +59,7 @@ class StrictAssertionsTest {
         assertThat(assertion).containsPattern(WEAK);
     }
 
-    private static Stream<File> sources(File file) {
+    static Stream<File> sources(File file) {
         if (SKIPPED.matcher(file.getPath().replace(File.separatorChar, '/')).find()) {
             return Stream.empty();
         }

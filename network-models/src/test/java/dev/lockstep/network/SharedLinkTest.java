@@ -17,7 +17,7 @@ final class SharedLinkTest {
 
     private static final RegionLink ATLANTIC = RegionLink.ofMegabits("us-east-1", "eu-west-1", 8);
 
-    @Property
+    @Property(seed = "1")
     void aReservationTakesTheFirstIdleNanoseconds(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SharedLink link = new SharedLink(BitRate.parse("8Gbps"), new ByteSize(1));

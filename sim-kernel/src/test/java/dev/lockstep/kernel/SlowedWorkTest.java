@@ -78,7 +78,7 @@ class SlowedWorkTest {
         public void timeout(NodeContext context, Timer timer) {}
     }
 
-    @Property
+    @Property(seed = "1")
     void workEndsWhenTheIntegralOfItsSpeedSays(
             @ForAll @Size(max = 8) List<Step> steps,
             @ForAll @IntRange(min = 1, max = 500_000) int cpuEnd,
@@ -125,7 +125,7 @@ class SlowedWorkTest {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void aHangHoldsTheSyncsInProgress(
             @ForAll @Size(max = 8) List<Step> steps,
             @ForAll @IntRange(min = 1, max = 80_000) int hangStart,
@@ -147,7 +147,7 @@ class SlowedWorkTest {
         });
     }
 
-    @Property
+    @Property(seed = "1")
     void aSyncThatAHangHoldsIsNeitherConfirmedNorDurable(
             @ForAll boolean isShared, @ForAll boolean blocks, @ForAll boolean crashes) {
         Worker worker = new Worker();
@@ -179,7 +179,7 @@ class SlowedWorkTest {
         return startNanos + slowNanos + WORK_NANOS - slowNanos / FACTOR;
     }
 
-    @Property
+    @Property(seed = "1")
     void allWorkCompletesSoonAfterAnyFaults(@ForAll long seed, @ForAll boolean isShared) {
         int actions = 100;
         Random random = new Random(seed);

@@ -1,19 +1,26 @@
 package dev.lockstep.property;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.generate.EarlyEnd;
 import dev.lockstep.explore.generate.Trials;
+import dev.lockstep.property.TriedRuns.TriedRun;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +41,11 @@ final class ExploredTry {
     /** The generated scenario for each one that the property has received. */
     private final Map<Scenario, Scenario> generated = new HashMap<>();
 
-    private boolean hasRun;
+    /** The runs of the try, which a repetition reuses. */
+    private final Map<TriedRun, Finished> runs = new HashMap<>();
+
+    private boolean isRepeating;
+    private boolean hidesUndecided;
     private boolean hasRunUnchanged;
     private boolean isUndecided;
     private @Nullable Finished failedAsGenerated;
@@ -73,30 +84,53 @@ final class ExploredTry {
         }
         CURRENT.set(this);
         try {
-            return generated.isEmpty() ? attempt.execute(parameters) : reviewed(attempt.execute(received));
+            return generated.isEmpty() ? attempt.execute(parameters) : reviewed(() -> attempt.execute(received));
         } finally {
             CURRENT.remove();
         }
     }
 
-    private TryExecutionResult reviewed(TryExecutionResult result) {
-        if (hasRun && !hasRunUnchanged && !generated.keySet().containsAll(generated.values())) {
+    private TryExecutionResult reviewed(Supplier<TryExecutionResult> attempt) {
+        TryExecutionResult result = attempt.get();
+        if (!runs.isEmpty() && !hasRunUnchanged && !generated.keySet().containsAll(generated.values())) {
             property.omissions().add("liveness bounds (the property changes the scenario; use set instead)");
         }
         Throwable failure = result.throwable().orElseGet(() -> new AssertionError("the property returned false"));
         if (!result.isFalsified() || failure instanceof ViolationError) {
             return result;
         }
-        if ((isUndecided && failure instanceof AssertionError && property.excusesUndecidedTry())
-                || (!hasRun && failure instanceof IllegalArgumentException)) {
-            property.omissions()
-                    .discard(
-                            isUndecided ? "an assertion failed on an undecided run" : "the changed scenario is invalid",
-                            failure);
-            // jqwik would search all simplifications of an invalid shrinking candidate
-            return property.isFalsified() ? TryExecutionResult.satisfied() : TryExecutionResult.invalid();
+        if (runs.isEmpty() && isFromValidation(failure)) {
+            return discard("the changed scenario is invalid", failure);
+        } else if (!isUndecided || !(failure instanceof AssertionError)) {
+            return result;
         }
-        return result;
+        TryExecutionResult ifDecided = repeat(attempt, true);
+        if (ifDecided.isFalsified()) {
+            return ifDecided;
+        }
+        // a property with state of its own may pass any repetition
+        boolean needsOnlyAVerdict =
+                ifDecided.isSatisfied() && repeat(attempt, false).isFalsified();
+        return needsOnlyAVerdict && property.excusesUndecidedTry() ? discard("a run was undecided", failure) : result;
+    }
+
+    private static boolean isFromValidation(Throwable failure) {
+        return failure instanceof IllegalArgumentException
+                && Stream.of(failure.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(ScenarioBuilder.class.getName()));
+    }
+
+    /** Calls the property again with the same results, to learn whether it fails because of their undecided checks. */
+    private TryExecutionResult repeat(Supplier<TryExecutionResult> attempt, boolean asIfDecided) {
+        isRepeating = true;
+        hidesUndecided = asIfDecided;
+        return PropertyChecks.ignoring(attempt);
+    }
+
+    private TryExecutionResult discard(String reason, Throwable failure) {
+        property.omissions().discard(reason, failure);
+        // jqwik would search all simplifications of an invalid shrinking candidate
+        return property.isFalsified() ? TryExecutionResult.satisfied() : TryExecutionResult.invalid();
     }
 
     /** Returns whether a violation is that of a scenario which the property has not changed. */
@@ -111,12 +145,33 @@ final class ExploredTry {
     }
 
     private Finished runInTry(Scenario scenario, long seed) {
+        Finished finished = runs.compute(
+                new TriedRun(scenario, seed),
+                (run, known) -> isRepeating && known != null ? known : simulate(scenario, seed));
+        RunResult result = finished.result;
+        if (!isExplored(scenario) || !result.held() || result.status() == CheckStatus.PASSED) {
+            return finished;
+        }
+        isUndecided = true;
+        return hidesUndecided ? new Finished(finished.scenario, asIfPassed(result)) : finished;
+    }
+
+    private static RunResult asIfPassed(RunResult result) {
+        List<CheckResult> checks = result.checks().stream()
+                .map(check -> check.status() == result.status()
+                        ? RecordCopy.with(check, "status", CheckStatus.PASSED)
+                        : check)
+                .toList();
+        RunResult passed = RecordCopy.with(RecordCopy.with(result, "checks", checks), "undecided", List.of());
+        return RecordCopy.with(
+                passed, "verdicts", Maps.transformValues(result.verdicts(), verdict -> CheckVerdict.HELD));
+    }
+
+    private Finished simulate(Scenario scenario, long seed) {
         Scenario complete = generated.get(scenario);
         TriedRuns.add(complete == null ? scenario : complete, seed);
-        hasRun = true;
         hasRunUnchanged |= complete != null;
         Finished finished = complete == null ? toItsEnd(scenario, seed) : asExplored(complete, seed);
-        isUndecided |= isExplored(scenario) && finished.result.held() && finished.result.status() != CheckStatus.PASSED;
         if (complete != null && !finished.result.held()) {
             failedAsGenerated = finished;
         }

@@ -42,7 +42,14 @@ final class Omissions {
         missing(true).ifPresent(names -> all.add(names + " (only in explore)"));
         List<String> lines = new ArrayList<>();
         all.forEach(omission -> lines.add("note: left out: " + omission));
-        discarded.forEach((reason, failures) -> lines.add("note: discarded " + failures.size()
+        discards().forEach(discard -> lines.add("note: " + discard));
+        return lines;
+    }
+
+    /** Returns one line for each reason for which tries were discarded. */
+    List<String> discards() {
+        List<String> lines = new ArrayList<>();
+        discarded.forEach((reason, failures) -> lines.add("discarded " + failures.size()
                 + (failures.size() == 1 ? " try" : " tries") + " because " + reason + ": " + failures.get(0)));
         return lines;
     }

@@ -35,6 +35,11 @@ final class PropertyChecks {
         CURRENT.set(checks);
         try {
             PropertyExecutionResult result = property.execute();
+            // jqwik only skips a property with too few valid tries
+            if (result.status() == PropertyExecutionResult.Status.ABORTED
+                    && !omissions.discards().isEmpty()) {
+                return result.mapToFailed(name + " checked too few tries: " + String.join("; ", omissions.discards()));
+            }
             if (result.throwable().isPresent() || checks.summary.runs().total() == 0) {
                 return result;
             }

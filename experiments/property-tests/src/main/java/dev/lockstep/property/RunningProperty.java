@@ -90,7 +90,7 @@ final class RunningProperty {
         tries++;
     }
 
-    /** Counts an assertion that failed on an undecided run, and returns whether such tries are still rare enough to discard. */
+    /** Counts a try that failed only because a run was undecided, and returns whether such tries are still rare enough to discard. */
     boolean excusesUndecidedTry() {
         if (!isFalsified) {
             hasNoExcuseLeft = ++excused > ALWAYS_EXCUSED + tries / TRIES_PER_EXCUSE;

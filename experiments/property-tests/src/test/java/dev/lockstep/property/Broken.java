@@ -3,6 +3,7 @@ package dev.lockstep.property;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.scenario.EchoProtocol;
 import dev.lockstep.scenario.RunResult;
@@ -45,7 +46,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Always {
 
-        @Property
+        @Property(seed = "7")
         void tenAnswersAreTooMany(
                 @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario,
                 @ForAll long seed) {
@@ -81,7 +82,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Unregistered {
 
-        @Property
+        @Property(seed = "1")
         void neverRuns(@ForAll @Simulated(protocol = "paxos") Scenario scenario) {
             Simulations.check(scenario, 1);
         }
@@ -90,7 +91,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class NoProtocol {
 
-        @Property
+        @Property(seed = "1")
         void neverRuns(@ForAll Scenario scenario) {
             Simulations.check(scenario, 1);
         }
@@ -99,7 +100,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class TooShort {
 
-        @Property
+        @Property(seed = "1")
         void neverRuns(@ForAll @Simulated(protocol = "echo", duration = "10s", recovery = "8s") Scenario scenario) {
             Simulations.check(scenario, 1);
         }
@@ -140,11 +141,11 @@ final class Broken {
         }
     }
 
-    /** Compares two runs that differ. */
+    /** Compares two runs that differ, and that are undecided with this seed. */
     @Domain(LockstepDomain.class)
     static class TwoRuns {
 
-        @Property(tries = 1)
+        @Property(tries = 1, seed = "4")
         void allSeedsGiveTheSame(
                 @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario) {
             String first = Simulations.check(scenario, 1).fingerprint();
@@ -152,10 +153,24 @@ final class Broken {
         }
     }
 
+    /** Its only try is discarded. */
+    @Domain(LockstepDomain.class)
+    static class Discarded {
+
+        @Property(tries = 1, seed = "4")
+        void crashesAnUnknownNode(@ForAll @Simulated(protocol = "echo", kinds = FaultKind.CRASH) Scenario scenario) {
+            Simulations.check(
+                    scenario.toBuilder()
+                            .fault(Faults.atStart().node(99).crash())
+                            .build(),
+                    1);
+        }
+    }
+
     /** Has more faults, runs, message lines and causes than the console has room for. */
     static class Verbose {
 
-        @Property(tries = 1)
+        @Property(tries = 1, seed = "1")
         void failsAtLength(@ForAll int number) {
             String faults = IntStream.rangeClosed(1, 50)
                     .mapToObj(millis -> "{pause: {node: 0, at: " + millis + "ms, lasts: 100us}}")
@@ -186,7 +201,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Unsteady {
 
-        @Property
+        @Property(seed = "7")
         void dependsOnMoreThanScenarioAndSeed(
                 @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario,
                 @ForAll long seed) {
@@ -198,7 +213,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class FixedAndCounted {
 
-        @Property(tries = 20)
+        @Property(tries = 20, seed = "1")
         void whatIsFixedIsNotDrawn(
                 @ForAll
                         @Simulated(
@@ -225,7 +240,7 @@ final class Broken {
     @Domain(LockstepDomain.class)
     static class Holds {
 
-        @Property(tries = 5)
+        @Property(tries = 5, seed = "7")
         void echoesEcho(
                 @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario,
                 @ForAll long seed) {

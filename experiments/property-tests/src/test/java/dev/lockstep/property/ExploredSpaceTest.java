@@ -8,12 +8,14 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
@@ -102,9 +104,7 @@ class ExploredSpaceTest {
 
     @Test
     void onlyAFewAssertionsOnUndecidedRunsOfExplorationAreDiscarded() {
-        Scenario undecided = echo().checks(Checks.defaults().withRecovery(Duration.ofHours(1)))
-                .fault(Faults.atStart().node(0).crash())
-                .build();
+        Scenario undecided = undecided();
         Consumer<Scenario> body =
                 scenario -> assertThat(Simulations.check(scenario, 1).status()).isEqualTo(CheckStatus.PASSED);
         RunningProperty property = property("defaults");
@@ -123,6 +123,30 @@ class ExploredSpaceTest {
 
         assertThat(attempt(property("defaults"), ExploredTry.marked(echo().build()), body))
                 .isEqualTo(Status.INVALID);
+    }
+
+    @Test
+    void noOtherFailureOfThePropertyIsDiscarded() {
+        AtomicInteger calls = new AtomicInteger();
+        List<Consumer<Scenario>> bodies = List.of(
+                scenario -> assertThat(Simulations.check(scenario, 1).events()).isZero(),
+                scenario -> {
+                    RunResult result = Simulations.check(scenario, 1);
+                    assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+                    assertThat(result.events()).isZero();
+                },
+                scenario -> assertThat(Simulations.check(scenario, 1).seed()).isNotEqualTo(calls.incrementAndGet()),
+                scenario -> assertThat(Integer.parseInt(scenario.protocol())).isZero());
+
+        assertThat(bodies)
+                .map(body -> attempt(property("defaults"), ExploredTry.marked(undecided()), body))
+                .containsOnly(Status.FALSIFIED);
+    }
+
+    private static Scenario undecided() {
+        return echo().checks(Checks.defaults().withRecovery(Duration.ofHours(1)))
+                .fault(Faults.atStart().node(0).crash())
+                .build();
     }
 
     private static ScenarioBuilder echo() {

@@ -197,6 +197,12 @@ class FailureHookTest {
     }
 
     @Test
+    void aPropertyWhoseTriesAreAllDiscardedFails() {
+        assertThat(run(Broken.Discarded.class).failure().orElseThrow())
+                .hasMessageContaining("too few tries: discarded 1 try");
+    }
+
+    @Test
     void aPassingPropertyPrintsWhatItCheckedAndWritesNoFile() throws IOException {
         PropertyRun run = run(Broken.Holds.class);
 
