@@ -277,6 +277,19 @@ public final class ModeledNetwork implements Network {
         return work;
     }
 
+    /** Returns the number of messages that the queues of {@link #queueWorkNanos} have dropped because they were full. */
+    @Internal
+    public long queueOverflows(int node) {
+        SharedLink inbound = downstream == null ? null : downstream.inboundOf(node);
+        return (nics == null ? 0 : nics.overflows(node))
+                + (inbound == null ? 0 : inbound.overflows())
+                + (regionLinks == null
+                        ? 0
+                        : regionLinks.adjacentTo(node).stream()
+                                .mapToLong(SharedLink::overflows)
+                                .sum());
+    }
+
     /** Returns the name of the resource at an index of {@link #queueWorkNanos}. */
     @Internal
     public static String queueName(int index) {

@@ -18,6 +18,7 @@ final class NicQueues implements LinkStage {
     private final long headerBytes;
     private final double[] freeAtNanos;
     private final double[] busyNanos;
+    private final long[] overflows;
 
     /** The NIC of each node, or null if it has the node's id. The NIC of a machine has the machine's id. */
     private final int @Nullable [] nicOf;
@@ -40,6 +41,7 @@ final class NicQueues implements LinkStage {
         this.headerBytes = bandwidth.header().bytes();
         this.freeAtNanos = new double[nics];
         this.busyNanos = new double[nics];
+        this.overflows = new long[nics];
         this.nicOf = cluster.placement() == null
                 ? null
                 : IntStream.range(0, cluster.size())
@@ -68,6 +70,11 @@ final class NicQueues implements LinkStage {
         return sentNanos[node];
     }
 
+    /** Returns the number of messages that found the queue of a node's NIC full. */
+    long overflows(int node) {
+        return overflows[nicOf(node)];
+    }
+
     int nicOf(int node) {
         return nicOf == null ? node : nicOf[node];
     }
@@ -90,6 +97,7 @@ final class NicQueues implements LinkStage {
         double queueStart = Math.max((double) flight.sentNanos(), streamsEndNanos[nic]);
         boolean isIdle = freeAtNanos[nic] <= queueStart;
         if (mayDrop && !isIdle && end - queueStart > queueNanos) {
+            overflows[nic]++;
             flight.drop(DropReason.QUEUE_FULL);
         } else {
             freeAtNanos[nic] = end;

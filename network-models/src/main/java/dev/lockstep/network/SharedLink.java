@@ -24,6 +24,7 @@ final class SharedLink {
     private int head;
     private int tail;
     private long busyNanos;
+    private long overflows;
 
     /** When the last message of a stream is through. The gate limits those, so they take no room from datagrams. */
     private long streamsEndNanos;
@@ -45,6 +46,11 @@ final class SharedLink {
     /** Returns the total time that has been reserved. */
     long busyNanos() {
         return busyNanos;
+    }
+
+    /** Returns the number of datagrams that found the queue full. */
+    long overflows() {
+        return overflows;
     }
 
     /** Forgets the periods that have ended. */
@@ -70,6 +76,7 @@ final class SharedLink {
         if (!isDatagram) {
             streamsEndNanos = Math.max(streamsEndNanos, endNanos);
         } else if (endNanos - Math.max(startNanos, streamsEndNanos) - nanos > queueNanos) {
+            overflows++;
             return FULL;
         }
         long mergedEndNanos = endNanos;

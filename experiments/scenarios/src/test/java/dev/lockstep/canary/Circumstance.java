@@ -59,6 +59,7 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
             case THROTTLED_TRANSFER -> THROTTLE + "100000}; faults=[crash: {node: 2, at: 1s, lasts: 6s}]";
             case SHARED_MACHINE -> BURST + "costs.receiveMessage=1ms; machines={count: 3, cores: 1}";
             case SLOW_HOP, OVERLOAD -> SATURATION;
+            case FULL_QUEUE -> BURST + "network={ordering: DATAGRAM, bandwidth: {rate: 2Mbps, queue: 8kB}}";
             case UNSUPPORTED_KIND, IMPATIENT_CLIENTS, REAL_THREADS -> "";
         };
     }
@@ -81,7 +82,7 @@ record Circumstance(@Nullable Excuse excuse, Place place, String changes) {
             case BANDWIDTH_LIMIT -> "faults=[degrade: {from: [3, 4, 5], at: 2s, bandwidth: 1kbps}]";
             case THROTTLED_TRANSFER -> THROTTLE + "100}; faults=[crash: {node: 5, at: 1s, lasts: 6s}]";
             case SLOW_HOP, OVERLOAD -> "overrides=[{nodes: [3, 4, 5], costs: {receiveMessage: 100ms}}]";
-            case UNSUPPORTED_KIND, LOAD_SHEDDING, SHARED_MACHINE, REAL_THREADS -> "";
+            case UNSUPPORTED_KIND, LOAD_SHEDDING, SHARED_MACHINE, REAL_THREADS, FULL_QUEUE -> "";
         };
     }
 

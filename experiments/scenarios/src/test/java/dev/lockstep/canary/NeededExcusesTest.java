@@ -80,6 +80,10 @@ class NeededExcusesTest {
             case SLOW_HOP -> "options.persistence=BLOCKING; disk.fsync=3s; checks.synchronousHop=50ms; duration=40s";
             case OVERLOAD ->
                 "protocol=neglectful; options.givesUp=true; costs.receiveMessage=100ms; workload.openLoop.rate=60";
+            // the NIC has no room for the second copy of a request
+            case FULL_QUEUE -> """
+                    protocol=pbft; nodes=4; network={ordering: DATAGRAM, bandwidth: {rate: 1Gbps, queue: 100kB}}
+                    workload.openLoop.operations={readShare: 0, valueSize: 100kB}; duration=60s""";
         };
     }
 
@@ -95,6 +99,7 @@ class NeededExcusesTest {
             case REAL_THREADS -> "on real threads";
             case SHARED_MACHINE -> "the CPU of machine";
             case SLOW_HOP, OVERLOAD -> "was overloaded";
+            case FULL_QUEUE -> "a full network queue";
             default -> "";
         };
     }

@@ -101,7 +101,11 @@ public enum Excuse {
             "A healthy replica or the waiting client is saturated",
             "The wait, while that holds for a quarter of the limit or half of the wait. In `progress`, not a kind or key that is rejected promptly, and only writes if 90 % of the other operations succeed promptly",
             STARVATION,
-            FINAL_READS);
+            FINAL_READS),
+    FULL_QUEUE(
+            "A full network queue of a healthy replica or of the waiting client drops a datagram",
+            "What overload could cover, for half a limit, or as long again as it had waited",
+            STARVATION);
 
     private final String condition;
     private final String bound;

@@ -121,6 +121,12 @@ public final class ResourceLoad {
         return Optional.empty();
     }
 
+    /** Returns whether a full queue of a node dropped a message in an interval. A burst can cause that at any utilization. */
+    boolean hasOverflowed(int node, long fromNanos, long untilNanos) {
+        int slot = nodes[node].overflowed.nextSetBit(slotOf(fromNanos));
+        return slot >= 0 && slot <= slotOf(untilNanos);
+    }
+
     private SortedMap<Integer, BitSet> slotsOf(int node) {
         return saturated.computeIfAbsent(node, first -> new TreeMap<>());
     }
@@ -136,6 +142,10 @@ public final class ResourceLoad {
         private final long[] backlogNanos;
         private final long[] busyNanos;
         private final long[] delayNanos;
+        /** The time slots in which a network queue was full. */
+        private final BitSet overflowed = new BitSet(0);
+
+        private long overflows;
         private int departures;
         private long syncs;
         private long sharedSyncNanos;
@@ -151,6 +161,7 @@ public final class ResourceLoad {
         void sample(long elapsedNanos) {
             readInbox(elapsedNanos);
             readDisk(elapsedNanos);
+            readOverflows(elapsedNanos);
             double[] work = network.queueWorkNanos(node, true);
             long networkNanos = 0;
             for (int queue = 0; queue < work.length; queue++) {
@@ -172,6 +183,14 @@ public final class ResourceLoad {
         private boolean isTooBusy(int kind, long elapsedNanos) {
             return (hasGuests && kind == WINDOW)
                     || (kind >= (hasGuests ? DISK : NETWORK) && busyNanos[kind] >= HIGH_UTILIZATION * elapsedNanos);
+        }
+
+        private void readOverflows(long elapsedNanos) {
+            long total = network.queueOverflows(node);
+            if (total > overflows) {
+                overflowed.set(slotOf(sampledNanos - elapsedNanos), slotOf(sampledNanos) + 1);
+            }
+            overflows = total;
         }
 
         /** The mean wait follows from Little's law. The inbox of a paused node fills without any load. */

@@ -178,6 +178,7 @@ public final class RunExcuses implements Observer {
                 case SHARED_MACHINE -> sharesMachines() ? saturation(wait, this::sharesMachine) : null;
                 case SLOW_HOP -> slowHop(wait);
                 case OVERLOAD -> wait.facts().rulesOutOverload() ? null : saturation(wait, node -> true);
+                case FULL_QUEUE -> wait.facts().rulesOutOverload() ? null : fullQueue(wait);
             };
         }
 
@@ -272,6 +273,19 @@ public final class RunExcuses implements Observer {
                             servingNodes(wait).filter(counts), kind -> true, wait.sinceNanos(), untilNanos, halfNanos))
                     .map(resource -> describe(resource)
                             + (wait.limit() == TimeLimit.FINAL_READS ? "; increase options.finalReads" : ""))
+                    .orElse(null);
+        }
+
+        /** Only the protocol can resend what was dropped, and its backoff may have grown to the length of the wait. */
+        private @Nullable String fullQueue(Overdue wait) {
+            if (load == null) {
+                return null;
+            }
+            ResourceLoad sampled = load.until(wait.untilNanos());
+            return servingNodes(wait)
+                    .filter(node -> sampled.hasOverflowed(node, secondHalf(wait, wait.limitNanos()), wait.untilNanos()))
+                    .mapToObj(node -> "a full network queue of " + nameOf(node) + " dropped datagrams")
+                    .findFirst()
                     .orElse(null);
         }
 
