@@ -76,6 +76,7 @@ class HungCallsTest {
             strings = {
                 "options: {waiter: RECEIVE, isReleased: true}",
                 "options: {waiter: BACKGROUND}",
+                "options: {waiter: BUSY}, faults: [{kill: {node: 1, at: 5ms, restartAfter: 1s}}]",
                 "options: {waiter: START}, runtimeRevision: 1"
             })
     void releasedCallsIdleThreadsAndRunsOfTheFirstRevisionAreNotReported(String scenario) {
@@ -83,6 +84,15 @@ class HungCallsTest {
 
         assertThat(result.status()).as("%s", result.checks()).isEqualTo(CheckStatus.NOT_RUN);
         assertThat(result.undecided()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill: {node: 1, at: 30ms, restartAfter: 1s}", "crash: {node: 1, at: 30ms}", "pause: {node: 1, at: 30ms, lasts: 5m}", "kill: {node: 1, at: 1s, restartAfter: 118970ms}"})
+    void aBusyRetryThatIsCutShortBeyondTheSpinLimitIsUndecided(String fault) {
+        RunResult result = run("options: {waiter: BUSY}, faults: [{" + fault + "}]");
+
+        assertThat(result.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(result.undecided().toString()).contains("still spinning", "HangingProtocol$Guest.spin");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.example.hanging;
 
+import java.time.Duration;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -19,7 +20,9 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
     public enum Waiter {
         START,
         RECEIVE,
-        BACKGROUND
+        BACKGROUND,
+        /** A background thread that reads the clock until a deadline instead of waiting for the latch. */
+        BUSY
     }
 
     /** A guest that {@code ticks} has a periodic timer; one that {@code isReleased} gets a message that ends the wait. */
@@ -44,7 +47,7 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
 
     @Override
     public Node replica(Options options, Cluster cluster, NodeContext context) {
-        return GuestProgram.of(Guest.class, options).node();
+        return GuestProgram.of(Guest.class, options).withSpinLimit(Duration.ofMillis(10)).node();
     }
 
     @Override
@@ -71,6 +74,8 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
                 awaitLatch();
             } else if (options.waiter() == Waiter.RECEIVE) {
                 services.send(services.id(), new Signal(false));
+            } else if (options.waiter() == Waiter.BUSY) {
+ new Thread(Guest::spin).start();
             } else {
                 var unused = Executors.newSingleThreadExecutor().submit(this::awaitLatch);
             }
@@ -86,6 +91,13 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
                     latch.countDown();
                 }
                 awaitLatch();
+            }
+        }
+
+        private static void spin() {
+            long startNanos = System.nanoTime();
+            while (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(50)) {
+                // a busy retry
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.hosting;
 
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ThreadDelay;
 import java.util.List;
@@ -16,6 +17,13 @@ public interface ThreadedProcess extends Runnable {
      * @param monotonicNanos the node's monotonic time
      */
     List<WaitingThread> waitingThreads(long monotonicNanos);
+
+    /**
+     * Returns the method of a busy loop that was past the spin limit when the process ended, and might yet have reached a
+     * deadline; null if there was none. Call this after {@link #run}.
+     */
+    @Nullable
+    String unfinishedSpin();
 
     /** Describes a few calls that have failed only because they are not simulated, and whose exceptions the process has caught. */
     List<String> survivedGaps();

@@ -8,13 +8,11 @@ import java.util.function.Supplier;
  *
  * @param isStalledCall whether it runs a call of the host that should have returned, and that no socket or disk is
  *     holding up
- * @param isSpinning whether it is in a busy loop beyond the spin limit, and may yet reach a deadline
  * @param waitedNanos how long it has waited
  * @param stack its stack, which is formatted on demand because most runs never show it
  */
 @Internal
-public record WaitingThread(
-        String name, boolean isStalledCall, boolean isSpinning, long waitedNanos, Supplier<Stack> stack) {
+public record WaitingThread(String name, boolean isStalledCall, long waitedNanos, Supplier<Stack> stack) {
 
     /**
      * The stack of a waiting thread.

@@ -56,6 +56,7 @@ final class Callback implements NodeContext, StorageHost {
     private final Outgoing outgoing = new Outgoing();
     private final EnumSlots drawSlots;
     private final ExitActions exitActions = new ExitActions();
+    private final Map<Integer, String> unfinishedSpins = new TreeMap<>();
     private final Map<Integer, SocketStack> sockets = new TreeMap<>();
     private final Map<Integer, List<ThreadDelay>> threadDelays = new TreeMap<>();
     private boolean dependsOnJdk;
@@ -319,6 +320,10 @@ final class Callback implements NodeContext, StorageHost {
         return exitActions;
     }
 
+    Map<Integer, String> unfinishedSpins() {
+        return unfinishedSpins;
+    }
+
     /** Returns the sockets that running nodes have attached, by node. */
     Map<Integer, SocketStack> sockets() {
         return sockets;
@@ -345,10 +350,13 @@ final class Callback implements NodeContext, StorageHost {
 
         @Override
         public void onExit(Runnable release) {
-            exitActions.add(node, release);
             if (release instanceof ThreadedProcess process) {
+                // actions run in reverse order, so this one follows the release
+                int owner = node;
+                exitActions.add(node, () -> unfinishedSpins.computeIfAbsent(owner, first -> process.unfinishedSpin()));
                 process.follow(threadDelays(node));
             }
+            exitActions.add(node, release);
         }
 
         @Override

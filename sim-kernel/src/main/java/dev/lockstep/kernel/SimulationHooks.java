@@ -226,6 +226,13 @@ public final class SimulationHooks {
         return survivedGaps;
     }
 
+    /** Returns the first {@link ThreadedProcess#unfinishedSpin} of each node, over all its incarnations that have ended. */
+    public SortedMap<Integer, String> unfinishedSpins() {
+        SortedMap<Integer, String> spins = new TreeMap<>();
+        loop.all().forEach(partition -> spins.putAll(partition.callback.unfinishedSpins()));
+        return spins;
+    }
+
     void recordWaitingThreads() {
         long nowNanos = simulation.nowNanos();
         for (Partition partition : loop.all()) {

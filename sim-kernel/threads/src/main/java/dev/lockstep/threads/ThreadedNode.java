@@ -259,6 +259,11 @@ final class ThreadedNode implements NodeWrapper {
             }
 
             @Override
+            public @Nullable String unfinishedSpin() {
+                return new Hangs(incarnation).unfinishedSpin();
+            }
+
+            @Override
             public void follow(List<ThreadDelay> delays) {
                 incarnation.scheduler().follow(delays);
             }

@@ -44,32 +44,28 @@ final class HungCalls {
                         .nodes(call.getKey()));
     }
 
-    /** Returns the undecided result for a run of this length in which a call has waited, or a thread has spun, suspiciously long. */
+    /** Returns the undecided result for a run of this length in which a call has waited suspiciously long. */
     Optional<Undecided> suspicion(long runNanos) {
-        return firstStalled(Math.min(SUSPICIOUS_NANOS, runNanos / 2))
-                .map(call -> {
-                    WaitingThread thread = call.getValue();
-                    return new Undecided(
-                            FailedCode.DEADLOCK,
-                            cluster.nameOf(call.getKey()),
-                            0,
-                            "a call was still waiting in " + siteOf(thread)
-                                    + " when the run ended, and may never return");
-                })
-                .or(this::unfinishedSpin);
+        return firstStalled(Math.min(SUSPICIOUS_NANOS, runNanos / 2)).map(call -> {
+            WaitingThread thread = call.getValue();
+            return new Undecided(
+                    FailedCode.DEADLOCK,
+                    cluster.nameOf(call.getKey()),
+                    0,
+                    "a call was still waiting in " + siteOf(thread) + " when the run ended, and may never return");
+        });
     }
 
-    private Optional<Undecided> unfinishedSpin() {
-        return byNode.entrySet().stream()
-                .flatMap(node -> node.getValue().stream()
-                        .filter(WaitingThread::isSpinning)
-                        .map(thread -> new Undecided(
-                                FailedCode.DEADLOCK,
-                                cluster.nameOf(node.getKey()),
-                                0,
-                                "a thread was still spinning in " + siteOf(thread)
-                                        + " when the run ended, and may never stop")))
-                .findFirst();
+    /** Returns the undecided result for the first of these busy loops, which are given as a method by node. */
+    Optional<Undecided> unfinishedSpin(SortedMap<Integer, String> spins) {
+        return spins.entrySet().stream()
+                .findFirst()
+                .map(spin -> new Undecided(
+                        FailedCode.DEADLOCK,
+                        cluster.nameOf(spin.getKey()),
+                        0,
+                        "a thread was still spinning in " + spin.getValue()
+                                + " when its process or the run ended, and might never have stopped"));
     }
 
     /** Adds the waiting threads to a violation of the progress check. Returns any other violation unchanged. */

@@ -64,8 +64,7 @@ public final class Hangs {
         // a server may stay in its main method for as long as it serves sockets
         boolean isServing = isStarting && waitsForOutside();
         List<GuestThread> sorted = new ArrayList<>(threads);
-        sorted.removeIf(thread -> !thread.isBlocked
-                || !(thread.isCall || thread.deadline == Incarnation.NEVER || incarnation.scheduler.isOverdue(thread)));
+        sorted.removeIf(thread -> !thread.isBlocked || !(thread.isCall || thread.deadline == Incarnation.NEVER));
         sorted.sort(Comparator.comparing(thread -> !thread.isCall));
         List<WaitingThread> waiting = new ArrayList<>();
         for (GuestThread thread : sorted) {
@@ -76,11 +75,20 @@ public final class Hangs {
             waiting.add(new WaitingThread(
                     thread.getName(),
                     isStalled,
-                    incarnation.scheduler.isOverdue(thread),
                     Math.max(0, nowNanos - (isStalled ? sinceNanos : thread.blockedNanos)),
                     () -> finalStackOf(thread)));
         }
         return waiting;
+    }
+
+    /** Implements {@link dev.lockstep.hosting.ThreadedProcess#unfinishedSpin}. */
+    public @Nullable String unfinishedSpin() {
+        GuestThread thread = incarnation.scheduler.unfinishedSpinner();
+        if (thread == null) {
+            return null;
+        }
+        String site = finalStackOf(thread).site();
+        return site.isEmpty() ? CallSites.UNKNOWN : site;
     }
 
     private boolean waitsForOutside() {

@@ -71,6 +71,7 @@ public final class Scheduler {
     private long threadIds;
     private int switches;
     private int virtualThreads;
+    private @Nullable GuestThread unfinishedSpinner;
     private boolean hasEnded;
     private boolean usesSockets;
     private boolean isOnBorrowedStack;
@@ -236,7 +237,7 @@ public final class Scheduler {
     }
 
     /** Returns whether a thread is past a limit on busy loops, and continues only because it may have a deadline. */
-    boolean isOverdue(GuestThread thread) {
+    private boolean isOverdue(GuestThread thread) {
         return thread.spin.unexcusedNanos() > settings.spinLimitNanos()
                 || (thread.spin.nanos > 0 && contention.isOngoing(nowNanos));
     }
@@ -443,7 +444,20 @@ public final class Scheduler {
     }
 
     void end() {
+        for (GuestThread thread : threads()) {
+            // the running thread has ended the incarnation, and with it its own loop
+            if (!hasEnded && unfinishedSpinner == null && thread != running && isOverdue(thread)) {
+                unfinishedSpinner = thread;
+                thread.recordsFinalStack = true;
+            }
+        }
         hasEnded = true;
+    }
+
+    /** Returns a thread that was past a limit on busy loops when the incarnation ended, or null. */
+    @Nullable
+    GuestThread unfinishedSpinner() {
+        return unfinishedSpinner;
     }
 
     boolean hasEnded() {
