@@ -26,6 +26,7 @@ public final class RaftLiveness implements LivenessRule {
 
     private final RaftOptions options;
     private final StabilityTracker tracker;
+    private final SnapshotLoops snapshotLoops;
 
     /** For each server, the commit index, or the index of the last installed snapshot if that is higher. */
     private final long[] commitIndexes;
@@ -35,7 +36,7 @@ public final class RaftLiveness implements LivenessRule {
         this.options = options;
         tracker =
                 new StabilityTracker(options, cluster.replicas(), initial, new Synchrony(Duration.ZERO, Duration.ZERO));
-
+        snapshotLoops = new SnapshotLoops(options.snapshots().trailingEntries());
         commitIndexes = new long[cluster.replicas()];
     }
 
@@ -69,6 +70,7 @@ public final class RaftLiveness implements LivenessRule {
     @Override
     public void follow(long timeNanos, int node, ProtocolEvent event) {
         tracker.updateMembers(node, event);
+        snapshotLoops.follow(timeNanos, node, event);
 
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             commitIndexes[node] = advanced.commitIndex();
@@ -94,6 +96,9 @@ public final class RaftLiveness implements LivenessRule {
                 return "the core is no majority of the configuration " + configuration + " of server " + server;
             } else if (mayBeDisrupted(configuration, members)) {
                 return "without pre-votes or stickiness, a removed server may depose every leader";
+            } else if (hasAttachedClients(server) && snapshotLoops.contains(server)) {
+                return "server " + server + " needs one snapshot after another, so it applies no write of its clients;"
+                        + " raise options.snapshots.trailingEntries";
             }
         }
 
@@ -118,6 +123,11 @@ public final class RaftLiveness implements LivenessRule {
     @Override
     public String positionName() {
         return "commit index";
+    }
+
+    private boolean hasAttachedClients(int server) {
+        List<Integer> endpoints = options.requests().members();
+        return options.requests().forwarding() && (endpoints.isEmpty() || endpoints.contains(server));
     }
 
     private boolean mayBeDisrupted(Configuration configuration, BitSet core) {

@@ -84,9 +84,6 @@ public final class EpisodeStrategy {
         return !scenario.equals(clusters.base())
                 && clusters.checks().endings(model).contains(Ending.CORE_ONLY)
                 && scenario.pauses() == null
-                // under steady writes, a replica may need one state transfer after another, each longer than its
-                // clients wait
-                && !(scenario.preload() != null && scenario.deployment().clientsGiveUp())
                 && scenario.randomAdministration() == null
                 && (scenario.administration().isEmpty() || !clusters.pins().has("administration"))
                 && !clusters.pins().fixes("checks.liveness");

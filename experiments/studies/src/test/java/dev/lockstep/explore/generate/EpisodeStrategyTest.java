@@ -81,6 +81,28 @@ public class EpisodeStrategyTest {
     }
 
     @Test
+    void raftOwesNoProgressDuringASnapshotLoop() {
+        String yaml = """
+                protocol: raft
+                nodes: 3
+                clients: 3
+                duration: 15s
+                network: {topology: {mesh: {delay: 15ms}}}
+                options:
+                  snapshots: {everyEntries: 1, trailingEntries: %d, chunkBytes: 500, windowChunks: 1}
+                  requests: {forwarding: true, timeout: 500ms}
+                preload: {records: 100, valueSize: 100B}
+                workload: {openLoop: {rate: 20, operations: {readShare: 0, keys: {count: 1}}}}
+                faults: [crash: {node: follower, at: 1s, restartAfter: 4s}]
+                checks: {watchdog: null, liveness: {from: 6s, within: 4s}}
+                """;
+
+        assertThat(Runner.run(Scenario.fromYaml(yaml.formatted(0)), 1).undecided().toString())
+                .contains("one snapshot after another");
+        Verdicts.assertPassed(Runner.run(Scenario.fromYaml(yaml.formatted(40)), 1));
+    }
+
+    @Test
     void stallsAreFoundInAnyGroup() {
         EpisodeStrategy episodes = episodes("{protocol: unreplicated-register, groups: 2, nodes: 6, clients: 2}");
 
