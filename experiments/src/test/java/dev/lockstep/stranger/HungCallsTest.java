@@ -87,7 +87,13 @@ class HungCallsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kill: {node: 1, at: 30ms, restartAfter: 1s}", "crash: {node: 1, at: 30ms}", "pause: {node: 1, at: 30ms, lasts: 5m}", "kill: {node: 1, at: 1s, restartAfter: 118970ms}"})
+    @ValueSource(
+            strings = {
+                "kill: {node: 1, at: 30ms, restartAfter: 1s}",
+                "crash: {node: 1, at: 30ms}",
+                "pause: {node: 1, at: 30ms, lasts: 5m}",
+                "kill: {node: 1, at: 1s, restartAfter: 118970ms}"
+            })
     void aBusyRetryThatIsCutShortBeyondTheSpinLimitIsUndecided(String fault) {
         RunResult result = run("options: {waiter: BUSY}, faults: [{" + fault + "}]");
 

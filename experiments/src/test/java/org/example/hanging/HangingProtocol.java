@@ -1,6 +1,5 @@
 package org.example.hanging;
 
-import java.time.Duration;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -10,6 +9,7 @@ import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +47,9 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
 
     @Override
     public Node replica(Options options, Cluster cluster, NodeContext context) {
-        return GuestProgram.of(Guest.class, options).withSpinLimit(Duration.ofMillis(10)).node();
+        return GuestProgram.of(Guest.class, options)
+                .withSpinLimit(Duration.ofMillis(10))
+                .node();
     }
 
     @Override
@@ -75,7 +77,7 @@ public final class HangingProtocol implements Protocol<HangingProtocol.Options> 
             } else if (options.waiter() == Waiter.RECEIVE) {
                 services.send(services.id(), new Signal(false));
             } else if (options.waiter() == Waiter.BUSY) {
- new Thread(Guest::spin).start();
+                new Thread(Guest::spin).start();
             } else {
                 var unused = Executors.newSingleThreadExecutor().submit(this::awaitLatch);
             }

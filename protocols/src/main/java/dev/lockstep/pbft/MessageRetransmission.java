@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
@@ -27,6 +29,11 @@ final class MessageRetransmission {
     private final long intervalNanos;
     /** The replicas that have been sent the whole log in a resumed run. */
     private final BitSet resynchronized = new BitSet();
+
+    /** The first sequence numbers whose prepare and commit were retransmitted in response to the latest status message. */
+    private long firstPrepare;
+
+    private long firstCommit;
 
     private int statusCount;
     private boolean wasBusy;
@@ -91,11 +98,33 @@ final class MessageRetransmission {
             }
         }
         forwarding.onStatus(context, message);
+        long beforeNanos = context.monotonicNanos() - intervalNanos;
+        firstPrepare = firstCommit = Long.MAX_VALUE;
         boolean lacksView = message.view() < replica.view() || (message.view() == replica.view() && !message.active());
         if (lacksView) {
             viewChanges.retransmitTo(context, from);
         } else if (message.view() == replica.view() && replica.isActive()) {
             sendSlots(context, from, message.settledSequence());
+        }
+        checkResponse(message, beforeNanos);
+    }
+
+    /**
+     * Asserts that a peer in this view was sent the votes that it needs next. Otherwise a view change or the next checkpoint
+     * would hide the omission.
+     */
+    private void checkResponse(Status status, long beforeNanos) {
+        long next = status.settledSequence() + 1;
+        boolean isInView = status.active() && replica.isActive() && status.view() == replica.view();
+        Slot slot = isInView && next > replica.log.low() ? replica.log.known(next) : null;
+        if (slot == null || !slot.isAtLeast(Stage.PRE_PREPARED) || slot.acceptedNanos > beforeNanos) {
+            return;
+        }
+        if (replica.primary() != replica.id && slot.prepares.has(replica.id)) {
+            checkEqual(firstPrepare, next, "a peer is sent the prepare that it needs next");
+        }
+        if (slot.commits.has(replica.id)) {
+            checkEqual(firstCommit, next, "a peer is sent the commit that it needs next");
         }
     }
 
@@ -131,9 +160,11 @@ final class MessageRetransmission {
             }
         } else if (slot.prepares.has(replica.id)) {
             context.send(to, ordering.prepare(context, slot));
+            firstPrepare = Math.min(firstPrepare, slot.sequence);
         }
         if (slot.commits.has(replica.id)) {
             context.send(to, ordering.commit(context, slot));
+            firstCommit = Math.min(firstCommit, slot.sequence);
         }
     }
 

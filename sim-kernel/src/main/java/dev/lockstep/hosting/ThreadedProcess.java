@@ -1,9 +1,9 @@
 package dev.lockstep.hosting;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ThreadDelay;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@linkplain dev.lockstep.node.HostServices#onExit exit action} of a node with simulated threads. At the end of a

@@ -31,8 +31,11 @@ final class SnapshotLoops {
         nowNanos = timeNanos;
         if (event instanceof RaftEvent.SnapshotInstalled installed) {
             Installation previous = latest.get(node);
-            long periodNanos = previous != null && installed.lastIndex() - previous.index > trailingEntries ? timeNanos - previous.timeNanos : 0;
-            latest.put(node, new Installation(installed.lastIndex(), timeNanos, timeNanos + MAX_SLOWDOWN * periodNanos));
+            long periodNanos = previous != null && installed.lastIndex() - previous.index > trailingEntries
+                    ? timeNanos - previous.timeNanos
+                    : 0;
+            latest.put(
+                    node, new Installation(installed.lastIndex(), timeNanos, timeNanos + MAX_SLOWDOWN * periodNanos));
         } else if (event instanceof RaftEvent.EntriesAppended || event instanceof RaftEvent.Recovered) {
             latest.remove(node);
         }

@@ -10,7 +10,8 @@ import dev.lockstep.raft.RaftProtocol;
 import org.junit.jupiter.api.Test;
 
 class SnapshotLoopsTest {
-    private final Configuration members = new RaftProtocol().defaultOptions().membership().initial(new Cluster(3, 0));
+    private final Configuration members =
+            new RaftProtocol().defaultOptions().membership().initial(new Cluster(3, 0));
     private final SnapshotLoops loops = new SnapshotLoops(5);
 
     private void install(long timeNanos, long index) {

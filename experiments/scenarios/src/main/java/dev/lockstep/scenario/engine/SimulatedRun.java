@@ -359,7 +359,9 @@ public final class SimulatedRun {
                 && (allFaults().faults().isEmpty() || healedAt().isPresent())) {
             throw atEnd(deadlock.get());
         }
-        calls.suspicion(isIdle ? 0 : kernel().nowNanos()).or(() -> calls.unfinishedSpin(kernel().hooks().unfinishedSpins())).ifPresent(checks()::undecided);
+        calls.suspicion(isIdle ? 0 : kernel().nowNanos())
+                .or(() -> calls.unfinishedSpin(kernel().hooks().unfinishedSpins()))
+                .ifPresent(checks()::undecided);
     }
 
     private InvariantViolation atEnd(InvariantViolation violation) {

@@ -97,7 +97,9 @@ public class EpisodeStrategyTest {
                 checks: {watchdog: null, liveness: {from: 6s, within: 4s}}
                 """;
 
-        assertThat(Runner.run(Scenario.fromYaml(yaml.formatted(0)), 1).undecided().toString())
+        assertThat(Runner.run(Scenario.fromYaml(yaml.formatted(0)), 1)
+                        .undecided()
+                        .toString())
                 .contains("one snapshot after another");
         Verdicts.assertPassed(Runner.run(Scenario.fromYaml(yaml.formatted(40)), 1));
     }
