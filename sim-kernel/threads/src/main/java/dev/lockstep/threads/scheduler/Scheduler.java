@@ -446,7 +446,10 @@ public final class Scheduler {
     void end() {
         for (GuestThread thread : threads()) {
             // the running thread has ended the incarnation, and with it its own loop
-            if (!hasEnded && unfinishedSpinner == null && thread != running && isOverdue(thread)) {
+            if (!hasEnded
+                    && unfinishedSpinner == null
+                    && (running == null || thread.id != running.id)
+                    && isOverdue(thread)) {
                 unfinishedSpinner = thread;
                 thread.recordsFinalStack = true;
             }
