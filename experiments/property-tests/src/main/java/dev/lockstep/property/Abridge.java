@@ -1,6 +1,7 @@
 package dev.lockstep.property;
 
 import com.google.common.base.Ascii;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -13,6 +14,10 @@ final class Abridge {
     private static final int MAX_FRAMES = 3;
     private static final int MAX_CHARACTERS = 400;
 
+    /** Enough for the first waiting client of a stall. */
+    private static final int FIRST_DETAILS = 4;
+
+    private static final Pattern SENTENCE = Pattern.compile(" *\\d+\\.\\d{3} s  ");
     private static final Pattern FRAMEWORK =
             Pattern.compile("(java|jdk|sun|net\\.jqwik|org\\.(junit|assertj|gradle|apache\\.maven)|dev\\.lockstep)\\.");
 
@@ -22,20 +27,36 @@ final class Abridge {
     static List<String> head(List<String> lines, int limit, String whole) {
         return lines.size() <= limit
                 ? lines
-                : Stream.concat(lines.stream().limit(limit - 1L), omitted(lines, limit, whole))
+                : Stream.concat(lines.stream().limit(limit - 1L), Stream.of(omitted(lines.size() - limit + 1, whole)))
                         .toList();
     }
 
-    /** Returns the last lines. The first of at most {@code limit} says how many are omitted. */
-    static List<String> tail(List<String> lines, int limit, String whole) {
-        return lines.size() <= limit
-                ? lines
-                : Stream.concat(omitted(lines, limit, whole), lines.stream().skip(lines.size() - limit + 1L))
-                        .toList();
+    /**
+     * Returns the lines around the last sentence of a causal trace, which is the violation. The first details that follow
+     * it take precedence over earlier sentences. One of at most {@code limit} lines says how many are omitted.
+     */
+    static List<String> trace(List<String> trace, int limit, String whole) {
+        List<String> lines = trace.stream().filter(line -> !line.isBlank()).toList();
+        if (lines.size() <= limit) {
+            return lines;
+        }
+        int violation = lines.size() - 1;
+        while (violation > 0 && !SENTENCE.matcher(lines.get(violation)).lookingAt()) {
+            violation--;
+        }
+        int room = Math.max(0, limit - 1);
+        int end = Math.min(lines.size(), Math.max(room, violation + Math.min(room, 1 + FIRST_DETAILS)));
+        // a heading is of no use without its section
+        while (end > violation + 1 && lines.get(end - 1).endsWith(":")) {
+            end--;
+        }
+        List<String> shown = new ArrayList<>(lines.subList(Math.max(0, end - room), end));
+        shown.add(end == lines.size() ? 0 : shown.size(), omitted(lines.size() - shown.size(), whole));
+        return shown;
     }
 
-    private static Stream<String> omitted(List<String> lines, int limit, String whole) {
-        return Stream.of("         ... " + (lines.size() - limit + 1) + " more lines in the " + whole);
+    private static String omitted(int lines, String whole) {
+        return "         ... " + lines + " more lines in the " + whole;
     }
 
     static String oneLine(String text) {

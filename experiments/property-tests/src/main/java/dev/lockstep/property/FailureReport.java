@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import net.jqwik.api.lifecycle.FalsifiedSample;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.state.ActionChain;
@@ -33,6 +32,8 @@ final class FailureReport {
     /** The lines that {@link RunningProperty#falsify} has printed about a failed run. */
     private static final int EARLY_LINES = 2;
 
+    private static final String SAMPLE = "sample   ";
+
     private final String property;
     private final PropertyExecutionResult result;
     private Throwable failure;
@@ -40,18 +41,25 @@ final class FailureReport {
     private final List<String> counterexample = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> links = new ArrayList<>();
+    private int earlyLines;
+    private String shrunkTitle = "Shrunk sample";
 
     FailureReport(String property, PropertyExecutionResult result) {
         this.property = property;
         this.result = result;
         failure = result.throwable().orElseThrow();
         directory = directory(property);
-        List<String> values = result.falsifiedParameters().orElse(List.of()).stream()
+        showSample(result.falsifiedParameters().orElse(List.of()));
+    }
+
+    private void showSample(List<Object> parameters) {
+        List<String> values = parameters.stream()
                 .filter(value -> !(value instanceof ActionChain))
                 .map(FailureReport::summary)
                 .toList();
         if (!values.isEmpty()) {
-            counterexample.add("sample   " + String.join("; ", values));
+            counterexample.removeIf(line -> line.startsWith(SAMPLE));
+            counterexample.add(0, SAMPLE + String.join("; ", values));
         }
     }
 
@@ -69,7 +77,13 @@ final class FailureReport {
     /** Adds the last runs of the shrunk try, and saves them as capsules. */
     void addRuns(List<TriedRun> original, ShrunkRuns simplest) {
         List<TriedRun> shrunk = simplest.runs();
-        failure = Objects.requireNonNullElse(simplest.error(), failure);
+        earlyLines = EARLY_LINES;
+        ShrunkRuns.Continued continued = simplest.continued();
+        if (continued != null) {
+            failure = continued.error();
+            showSample(continued.parameters());
+            shrunkTitle = "Shrunk sample of jqwik, from which the capsule was shrunk further";
+        }
         int before = original.get(original.size() - 1).scenario().faults().size();
         Scenario last = shrunk.get(shrunk.size() - 1).scenario();
         FaultPlan faults = last.faults();
@@ -95,7 +109,12 @@ final class FailureReport {
     /** Adds the steps and test clusters of the shrunk try, and saves their diagrams. */
     void addClusters(ClusterHook.FailedTry shrunk) {
         shrunk.steps().forEach(step -> step.lines().forEach(counterexample::add));
-        trace.addAll(shrunk.scope().explain(property, failure));
+        List<String> lines = shrunk.scope().explain(property, failure);
+        if (!lines.isEmpty()) {
+            // the last line is the path of a diagram
+            trace.addAll(lines.subList(0, lines.size() - 1));
+            links.add(0, Iterables.getLast(lines));
+        }
     }
 
     /** Writes and prints the report, and returns the result for jqwik. Abridges nothing if the file cannot be written. */
@@ -112,14 +131,9 @@ final class FailureReport {
         List<String> heading = List.of(heading(), "report   " + file);
         // Surefire prints the message with the stack trace, and again in its summary
         int failureLines = 2 * Abridge.messageLines(abridged) + abridged.getStackTrace().length;
-        int available = MAX_LINES
-                - FRAMEWORK_LINES
-                - failureLines
-                - heading.size()
-                - links.size()
-                - (links.isEmpty() ? 0 : EARLY_LINES);
+        int available = MAX_LINES - FRAMEWORK_LINES - failureLines - heading.size() - links.size() - earlyLines;
         List<String> shown = Abridge.head(counterexample, available - Math.min(available / 3, trace.size()), "report");
-        print(Iterables.concat(heading, shown, Abridge.tail(trace, available - shown.size(), "report"), links));
+        print(Iterables.concat(heading, shown, Abridge.trace(trace, available - shown.size(), "report"), links));
         JqwikReportFilter.install();
         return result.mapToFailed(abridged);
     }
@@ -135,7 +149,7 @@ final class FailureReport {
         List<String> lines = new ArrayList<>();
         Iterables.addAll(lines, Iterables.concat(List.of(heading()), counterexample, trace, links));
         lines.add("\n" + Throwables.getStackTraceAsString(failure));
-        result.shrunkSample().ifPresent(sample -> addSample(lines, "Shrunk sample", sample));
+        result.shrunkSample().ifPresent(sample -> addSample(lines, shrunkTitle, sample));
         result.originalSample().ifPresent(sample -> addSample(lines, "Original sample", sample));
         return String.join("\n", lines);
     }

@@ -117,8 +117,7 @@ record SavedRun(List<String> trace, List<String> links) {
         Abridge.head(steps.stream().map(step -> "  " + Abridge.oneLine(step)).toList(), MAX_STEP_LINES, "capsule")
                 .forEach(lines::add);
         lines.add("trace");
-        // the sentences are the end of the trace, and the last one may continue with a long log
-        Abridge.head(trace, MAX_TRACE_LINES, "picture").forEach(line -> lines.add("  " + line));
+        Abridge.trace(trace, MAX_TRACE_LINES, "picture").forEach(line -> lines.add("  " + line));
         lines.addAll(links);
         String message = String.join("\n", lines);
         String cause = switch (violation.invariant()) {

@@ -8,6 +8,8 @@ import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingMode;
@@ -19,10 +21,26 @@ import org.jspecify.annotations.Nullable;
  * The runs to report for a failed property.
  *
  * @param isCutShort whether shrinking ended before it converged
- * @param error the failure of the run, if shrinking has continued beyond jqwik's sample
+ * @param continued the result, if shrinking has continued beyond jqwik's sample
  */
 record ShrunkRuns(
-        List<TriedRun> runs, boolean isCutShort, @Nullable ViolationError error) {
+        List<TriedRun> runs, boolean isCutShort, @Nullable Continued continued) {
+
+    /** The failure of the simplest run, and the parameters of the property with the scenario and seed of that run. */
+    record Continued(ViolationError error, List<Object> parameters) {
+
+        /** Appends a new seed unless exactly one parameter has the old one. */
+        static Continued of(ViolationError error, List<Object> sample, int scenarioIndex, long oldSeed) {
+            List<Object> parameters = new ArrayList<>(sample);
+            parameters.set(scenarioIndex, error.scenario());
+            if (Collections.frequency(parameters, oldSeed) == 1) {
+                parameters.set(parameters.indexOf(oldSeed), error.seed());
+            } else if (error.seed() != oldSeed) {
+                parameters.add("shrunk to a run with seed " + error.seed());
+            }
+            return new Continued(error, parameters);
+        }
+    }
 
     private static final ShrinkLimits LIMITS = new ShrinkLimits(1_000, Duration.ofSeconds(10), 1);
 
@@ -52,25 +70,37 @@ record ShrunkRuns(
                         .filter(shrunk -> shrunk.countShrinkingSteps() > 0)
                         .isPresent();
         if (hasShrunk && result.throwable().orElse(null) instanceof ViolationError error) {
-            for (Shrinkable<?> part : sample.shrinkables()) {
+            for (int index = 0; index < sample.shrinkables().size(); index++) {
+                Shrinkable<?> part = sample.shrinkables().get(index);
                 if (part instanceof ShrinkableValue<?> value
                         && value.simplifier() instanceof FixedFields fields
                         && error.scenario().equals(value.value())) {
-                    return continued(error, fields, runs, LIMITS);
+                    return shrinkFurther(error, sample, index, fields, runs, LIMITS);
                 } else if (part instanceof ShrinkableValue<?> value
                         && value.simplifier() instanceof ExploredSpace.Deferring deferring
                         && deferring.property().defersShrinking()
                         && value.value() instanceof Scenario scenario
                         && scenario.options().equals(error.scenario().options())) {
-                    return continued(error, deferring.fields(), runs, mode == ShrinkingMode.FULL ? FULL : DEFERRED);
+                    return shrinkFurther(
+                            error,
+                            sample,
+                            index,
+                            deferring.fields(),
+                            runs,
+                            mode == ShrinkingMode.FULL ? FULL : DEFERRED);
                 }
             }
         }
         return new ShrunkRuns(runs, isCutShort, null);
     }
 
-    private static ShrunkRuns continued(
-            ViolationError error, FixedFields fields, List<TriedRun> runs, ShrinkLimits limits) {
+    private static ShrunkRuns shrinkFurther(
+            ViolationError error,
+            FalsifiedSample sample,
+            int scenarioIndex,
+            FixedFields fields,
+            List<TriedRun> runs,
+            ShrinkLimits limits) {
         try {
             Shrunk shrunk = new Shrinker(limits)
                     .constrainedBy(fields, fields::holdIn)
@@ -80,7 +110,10 @@ record ShrunkRuns(
             ViolationError simpler = new ViolationError(
                     simplest.scenario(), simplest.seed(), shrunk.capsule().violation());
             simpler.setStackTrace(error.getStackTrace());
-            return new ShrunkRuns(List.of(simplest), shrunk.isCutShort(), simpler);
+            return new ShrunkRuns(
+                    List.of(simplest),
+                    shrunk.isCutShort(),
+                    Continued.of(simpler, sample.parameters(), scenarioIndex, error.seed()));
         } catch (NotReproducedException nondeterministic) {
             // reported when the run is saved
             return new ShrunkRuns(runs, false, null);
