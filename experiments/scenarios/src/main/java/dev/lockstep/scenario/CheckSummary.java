@@ -70,7 +70,7 @@ public record CheckSummary(Counts runs, List<Total> checks) {
      *     counted different kinds of items, as those of different releases may
      * @param unit the kind of item that was counted
      * @param reason why it did not pass, taken from one of the runs with the most severe outcome; empty if it always
-     *     passed
+     *     passed. Unless the check failed, it ends with a remark if other runs had other reasons
      */
     public record Total(String name, Counts runs, @Nullable Long examined, String unit, String reason) {
 
@@ -78,11 +78,31 @@ public record CheckSummary(Counts runs, List<Total> checks) {
                 .thenComparing(total -> total.runs.undecided == 0 && total.runs.failed == 0)
                 .thenComparing(total -> total.reason.isEmpty())
                 .thenComparing(total -> NotEnabled.includes(total.reason))
-                .thenComparing(Total::reason);
+                .thenComparing(Total::reasonOfOneRun);
+
+        private static final String OTHER_REASONS = " (among other reasons)";
+        private static final String NOT_ENABLED = "; some runs did not enable it";
+
+        private String reasonOfOneRun() {
+            return reason.replace(OTHER_REASONS, "").replace(NOT_ENABLED, "");
+        }
+
+        /** Returns the reason for the runs of both totals, of which this one takes precedence. */
+        private String reasonWith(Total other) {
+            if (runs.failed > 0 || reason.isEmpty() || other.reason.isEmpty() || NotEnabled.includes(reason)) {
+                return reason;
+            }
+            String both = reason + other.reason;
+            boolean isDisabled = NotEnabled.includes(other.reason);
+            boolean differs = !isDisabled && !reasonOfOneRun().equals(other.reasonOfOneRun());
+            return reasonOfOneRun()
+                    + (differs || both.contains(OTHER_REASONS) ? OTHER_REASONS : "")
+                    + (isDisabled || both.contains(NOT_ENABLED) ? NOT_ENABLED : "");
+        }
 
         private Total plus(Total other) {
             Counts counts = runs.plus(other.runs);
-            String why = BY_REASON.compare(this, other) <= 0 ? reason : other.reason;
+            String why = BY_REASON.compare(this, other) <= 0 ? reasonWith(other) : other.reasonWith(this);
             if (examined == null
                     || other.examined == null
                     || (examined > 0 && other.examined > 0 && !unit.equals(other.unit))) {

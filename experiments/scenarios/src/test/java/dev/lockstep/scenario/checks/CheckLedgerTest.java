@@ -153,6 +153,7 @@ class CheckLedgerTest {
         List<CheckResult> runs = List.of(
                 new CheckResult("x", PASSED, 5L, "reads", ""),
                 new CheckResult("x", NOT_RUN, 0L, "", "a"),
+                new CheckResult("x", NOT_RUN, 0L, "", NotEnabled.RECOVERY.reason()),
                 new CheckResult("x", UNDECIDED, 1L, "reads", "c"),
                 new CheckResult("x", UNDECIDED, 1L, "reads", "b"));
 
@@ -164,7 +165,8 @@ class CheckLedgerTest {
 
             assertThat(CheckText.lines(summary))
                     .containsExactly(
-                            "checks       x  undecided in 2 of 3 runs that checked it, passed in 1; not run in 1 more (reads: 7): b");
+                            "checks       x  undecided in 2 of 3 runs that checked it, passed in 1; not run in 2 more (reads: 7): b"
+                                    + " (among other reasons); some runs did not enable it");
         }
     }
 
@@ -189,7 +191,9 @@ class CheckLedgerTest {
                 .plus(List.of(notRun("b", "there were no reads")));
 
         assertThat(CheckText.lines(summary))
-                .containsExactly("checks       b  not run: there were no reads", "             not enabled: a, c");
+                .containsExactly(
+                        "checks       b  not run: there were no reads; some runs did not enable it",
+                        "             not enabled: a, c");
     }
 
     private static CheckResult notRun(String name, String reason) {
