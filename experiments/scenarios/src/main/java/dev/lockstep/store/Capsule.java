@@ -328,7 +328,7 @@ public record Capsule(
         return classes == null || now == null || classes.equals(now)
                 ? Optional.empty()
                 : Optional.of("the classes differ from those that the capsule was written with: "
-                        + String.join(", ", ClassHashes.changes(classes, now)));
+                        + String.join(", ", ClassHashes.changes(classes, now, resolvedScenario())));
     }
 
     /**

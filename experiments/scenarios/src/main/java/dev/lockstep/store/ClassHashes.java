@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the code under test by the names and checksums of its class files, so that locations and timestamps do not
  * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
- * or not. A user's invariant has one hash. Lockstep's own classes are identified by its version.
+ * or not. A user's invariant has one hash, which also covers the classes that it refers to.
+ * Lockstep's own classes are identified by its version.
  */
 @Internal
 public final class ClassHashes {
@@ -85,13 +86,20 @@ public final class ClassHashes {
     }
 
     /** Describes each name whose hash differs. */
-    static List<String> changes(Map<String, String> stored, Map<String, String> now) {
+    static List<String> changes(Map<String, String> stored, Map<String, String> now, Scenario scenario) {
+        List<String> invariants = InvariantClasses.of(scenario).types().stream()
+                .map(Class::getName)
+                .toList();
         return Stream.concat(stored.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .sorted()
                 .filter(name -> !Objects.equals(stored.get(name), now.get(name)))
-                .map(name ->
-                        name + (!now.containsKey(name) ? " removed" : stored.containsKey(name) ? " changed" : " added"))
+                .map(name -> name
+                        + (!now.containsKey(name)
+                                ? " removed"
+                                : !stored.containsKey(name)
+                                        ? " added"
+                                        : invariants.contains(name) ? " or a class that it uses changed" : " changed"))
                 .toList();
     }
 
