@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
@@ -27,6 +28,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,7 @@ final class CausalSlice {
 
     private static final int DECISIVE_DEVIATIONS = 6;
     private static final int MAX_CONTRIBUTIONS = 4;
+    private static final int LAST_NOTABLE_EVENTS = 2;
 
     private record Candidate(long event, int distance) {}
 
@@ -88,7 +91,9 @@ final class CausalSlice {
             StateHistory state,
             KeyFields keyFields) {
         CausalSlice slice = new CausalSlice(recording, state, keyFields);
-        if (recording.violation() != null) {
+        if (recording.failedAtEnd() && !recording.scope().nodes().isEmpty()) {
+            slice.startFromNamedNodes();
+        } else if (recording.violation() != null) {
             slice.start(slice.end, -1);
         }
         origins.forEach(origin ->
@@ -102,6 +107,27 @@ final class CausalSlice {
 
     private boolean isOnClient(Dispatch event) {
         return recording.cluster().isClient(event.node()) && !recording.scope().names(event.node());
+    }
+
+    /** Starts from the last event of each node of the violation, and from its last major or related protocol events. */
+    private void startFromNamedNodes() {
+        ViolationScope scope = recording.scope();
+        List<ObservedEvent> latestFirst = Lists.reverse(recording.relevantEvents());
+        int distance = -1;
+        for (int node : scope.nodes().stream().limit(MAX_DISTANCE).toArray()) {
+            Stream<Long> last = graph.backFrom(node, end).stream().limit(1).map(Dispatch::event);
+            Stream<Long> notable = latestFirst.stream()
+                    .filter(event -> event.node() == node)
+                    .filter(event -> recording.isMajor(event) || scope.sharedWith(event.payload()) > 0)
+                    .map(ObservedEvent::event)
+                    .distinct()
+                    .limit(LAST_NOTABLE_EVENTS);
+            for (long event : Stream.concat(last, notable).toList()) {
+                start(event, distance);
+            }
+            // many nodes must not displace the paths of the values
+            distance++;
+        }
     }
 
     private void startFromProtocolEvents() {

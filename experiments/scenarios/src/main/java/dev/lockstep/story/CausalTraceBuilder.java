@@ -44,9 +44,8 @@ final class CausalTraceBuilder {
         List<Sentence> sentences = new ArrayList<>();
         while (!remaining.isEmpty()) {
             EventSelector.Candidate candidate = remaining.remove(0);
-            List<Integer> others = new ArrayList<>();
-            remaining.removeIf(next ->
-                    next.canMergeWith(candidate) && others.add(next.observed().node()));
+            List<ObservedEvent> others = new ArrayList<>();
+            remaining.removeIf(next -> next.canMergeWith(candidate) && others.add(next.observed()));
             List<EventSelector.Candidate> next = new ArrayList<>();
             while (others.isEmpty() && !remaining.isEmpty() && continuesSentence(candidate, remaining, next.size())) {
                 next.add(remaining.remove(0));
@@ -112,7 +111,7 @@ final class CausalTraceBuilder {
     }
 
     private Sentence sentence(
-            EventSelector.Candidate candidate, List<Integer> others, List<EventSelector.Candidate> next) {
+            EventSelector.Candidate candidate, List<ObservedEvent> others, List<EventSelector.Candidate> next) {
         ObservedEvent observed = candidate.observed();
         StringBuilder text = new StringBuilder();
         if (candidate.description().needsSubject() && observed.node() >= 0) {
@@ -125,20 +124,28 @@ final class CausalTraceBuilder {
         }
         if (!others.isEmpty()) {
             text.append(", and so ")
-                    .append(others.stream().distinct().count() == 1 ? "does " : "do ")
+                    .append(others.stream().map(ObservedEvent::node).distinct().count() == 1 ? "does " : "do ")
                     .append(EventFormatter.listed(others.stream()
-                            .map(node -> formatter.name(node, observed.event()))
-                            .toList()));
+                            .map(other -> formatter.name(other.node(), observed.event()))
+                            .toList()))
+                    .append(laterTime("by", others.get(others.size() - 1), observed));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {
             ObservedEvent following = next.get(i).observed();
             text.append(i == next.size() - 1 ? ", and " : ", ")
                     .append(next.get(i).description().clause())
-                    .append(following.event() == event ? "" : reason(following));
+                    .append(following.event() == event ? "" : reason(following))
+                    .append(laterTime("at", following, observed));
             event = following.event();
         }
         return new Sentence(observed.event(), observed.timeNanos(), observed.node(), text.toString());
+    }
+
+    /** Returns the time of a merged event in parentheses, unless it is the timestamp of the sentence. */
+    private static String laterTime(String preposition, ObservedEvent merged, ObservedEvent first) {
+        String time = Sentence.seconds(merged.timeNanos());
+        return time.equals(Sentence.seconds(first.timeNanos())) ? "" : " (" + preposition + " " + time + ")";
     }
 
     /** Describes a fault, inserting the role of its target: {@code node 0, the leader, crashes}. */

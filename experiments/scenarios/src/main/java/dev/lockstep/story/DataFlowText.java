@@ -73,6 +73,11 @@ final class DataFlowText {
                 + (shown.size() < flow.slice().size() ? "the " + shown.size() + " most relevant of " : "")
                 + flow.slice().size() + " steps:");
         shown.forEach(event -> lines.addAll(step(event, shown)));
+        Violation violation = recording.violation();
+        if (violation != null && recording.failedAtEnd()) {
+            lines.add(String.format(Locale.ROOT, "  %.6f s  the run ends", violation.timeNanos() / 1e9));
+            lines.add(INDENT + "✗ " + violation.invariant() + " is violated");
+        }
         if (!flow.state().omissions().isEmpty()) {
             lines.add("not recorded: " + String.join("; ", flow.state().omissions()));
         }
@@ -136,7 +141,7 @@ final class DataFlowText {
         details.addAll(sent(event, shown));
         details.addAll(deviations(event, shown));
         Violation violation = recording.violation();
-        if (violation != null && event.event() == recording.focusEvent()) {
+        if (violation != null && event.event() == recording.focusEvent() && !recording.failedAtEnd()) {
             details.add(
                     "✗ " + (recording.stall().isPresent() ? "progress stops" : violation.invariant() + " is violated"));
         }

@@ -66,8 +66,8 @@ record DiagramHeader(
     record Interval(
             int node, long from, long to, boolean isOpen, boolean isUnexplained, String text, List<Long> events) {}
 
-    /** The time and name of the failed check, and whether it failed in an event of a node rather than at the end. */
-    record End(long time, String name, boolean hasNode) {}
+    /** The time and name of the failed check, whether it failed in an event of a node, and whether in no event at all. */
+    record End(long time, String name, boolean hasNode, boolean isAtEnd) {}
 
     static DiagramHeader of(
             Recording recording, List<Dispatch> dispatches, int earlier, List<DiagramEvents.Kind> kinds) {
@@ -112,7 +112,8 @@ record DiagramHeader(
                         : new End(
                                 recording.violatedNanos(violation),
                                 recording.stall().isPresent() ? "progress stopped" : violation.invariant(),
-                                violation.node() >= 0));
+                                violation.node() >= 0,
+                                recording.failedAtEnd()));
     }
 
     private static List<Interval> intervals(

@@ -66,7 +66,9 @@ record DiagramState(
                 .map(variable -> variable(variable, strings))
                 .toList();
         return new DiagramState(
-                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(),
+                (recording.violation() == null || recording.failedAtEnd()) && !slice.isEmpty()
+                        ? slice.get(0)
+                        : recording.focusEvent(),
                 recording.timeline().map(DataTimeline::decisiveEvent).orElse(0L),
                 slice,
                 flow.origins().stream()

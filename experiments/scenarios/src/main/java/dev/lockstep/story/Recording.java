@@ -448,6 +448,20 @@ public final class Recording {
                 .orElse(nanos == violation.timeNanos() ? violation.event() : graph().lastEventAt(nanos));
     }
 
+    /** Returns whether a check rejected the final state, so that the last event is no more at fault than any other. */
+    boolean failedAtEnd() {
+        if (violation == null
+                || violation.node() >= 0
+                || violation.facts().occurredNanos() != null
+                || conflict().isPresent()
+                || stall().isPresent()) {
+            return false;
+        }
+        // an action, such as a partition, can violate an invariant and has no node either
+        Dispatch last = graph().event(violation.event());
+        return last == null || last.node() >= 0 || last.timeNanos() < violation.timeNanos();
+    }
+
     /** Groups are independent, and each has its own terms and indexes. */
     boolean isInFailedGroup(int node) {
         Integer group = violation == null ? null : violation.facts().group();

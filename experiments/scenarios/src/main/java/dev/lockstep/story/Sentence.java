@@ -14,6 +14,10 @@ public record Sentence(long event, long timeNanos, int node, String text) {
 
     /** Formats the time in seconds with millisecond precision. */
     public String seconds() {
+        return seconds(timeNanos);
+    }
+
+    static String seconds(long timeNanos) {
         return String.format(Locale.ROOT, "%.3f s", timeNanos / 1e9);
     }
 }

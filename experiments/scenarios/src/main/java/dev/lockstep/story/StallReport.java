@@ -1,9 +1,11 @@
 package dev.lockstep.story;
 
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.waits.CoreLiveness;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Run;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -47,7 +49,7 @@ final class StallReport {
     }
 
     private List<String> write() {
-        lines.add("progress stopped at " + time(stall.stoppedNanos()) + "; the state at "
+        lines.add("progress stopped at " + time(stall.stoppedNanos()) + gracePeriod() + "; the state at "
                 + time(stall.violation().timeNanos()) + ":");
         List<Integer> clients = stall.nodes().stream()
                 .filter(run.scenario().cluster()::isClient)
@@ -65,6 +67,17 @@ final class StallReport {
         section("faults in effect", List.copyOf(log.faults()), MAX_ROWS, fault -> Stream.of(event(fault)));
         losses();
         return lines;
+    }
+
+    /** The violation calls a core healthy only from this time on, even if the faults ended long before. */
+    private String gracePeriod() {
+        var liveness = run.scenario().checks().liveness();
+        Duration from = liveness == null ? null : liveness.from();
+        return from != null
+                        && from.toNanos() > stall.stoppedNanos()
+                        && stall.violation().invariant().equals(CoreLiveness.NAME)
+                ? ", but no core counts as healthy before " + time(from.toNanos()) + " (checks.liveness.from)"
+                : "";
     }
 
     /** Adds a section. The first line of each item is that item's heading. */

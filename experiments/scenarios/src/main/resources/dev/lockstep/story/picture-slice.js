@@ -122,7 +122,7 @@ function eventRow(view, { event, text }) {
   const differences = run.label(event).marks === "" ? [] : run.deviations(event).slice(0, 1);
   const effects = [...differences, ...notes, ...changeSummary(run, event), ...(byId("segments").checked ? sendSummary(run, event) : [])].join("; ");
   const subject = isAction ? "" : nodeName(run, run.node[event], event, run.label(event).handler) + (effects === "" ? "" : ": ");
-  const isViolation = run.violation && event === run.focus;
+  const isViolation = run.violation && !run.violation.isAtEnd && event === run.focus;
   const outcome = element("span", (isViolation ? "✗ " + run.violation.name + " · " : "") + subject + effects, isViolation ? "bad" : "");
   row.append(element("time", seconds(run.time[event]) + "\n#" + run.number[event]), title, outcome);
   row.title = title.textContent + "\n" + outcome.textContent;
@@ -184,7 +184,7 @@ function graph(run, rows, lanes, height) {
     for (const lost of missing.filter((message) => lanes.x(message.to) !== undefined)) {
       svg.append(shape("path", { d: `M${x} ${top}l${(lanes.x(lost.to) - x) * 0.75} 18m-3 -3l6 6m0 -6l-6 6`, class: "lost" }));
     }
-    const isViolation = run.violation && event === run.focus;
+    const isViolation = run.violation && !run.violation.isAtEnd && event === run.focus;
     svg.append(shape("circle", { cx: x, cy: top, r: isViolation ? 6 : 3.5, class: isViolation ? "bad" : "" }));
   }
   return svg;

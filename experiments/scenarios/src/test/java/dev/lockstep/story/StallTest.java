@@ -36,6 +36,14 @@ class StallTest {
     }
 
     @Test
+    void theExplanationNamesALateStartOfTheCheck() {
+        assertThat(stalled("{crash: {node: 0, at: 2s}}", "liveness: {from: 4s, within: 5s}")
+                        .story(5)
+                        .text())
+                .contains("healthy since 4s", "no core counts as healthy before 4.000 s (checks.liveness.from)");
+    }
+
+    @Test
     void aNodeWhoseTimeoutEndsTheRunIsNotSaidToLackATimer() {
         Scenario scenario = Scenario.fromYaml("""
                 protocol: raft
