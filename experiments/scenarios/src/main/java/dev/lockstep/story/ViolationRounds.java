@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.bft.BftEvent;
 import dev.lockstep.byzantine.MessageRound;
 import dev.lockstep.node.Envelope;
 import dev.lockstep.node.Message;
@@ -52,7 +53,12 @@ final class ViolationRounds {
 
     /** Returns the events in which the nodes of the violation decide its index; none for other kinds of protocols. */
     List<ObservedEvent> decisions() {
-        return isBftFailure ? recording.indexEvents().decisions() : List.of();
+        // a deciding vote reports a digest too, but commits nothing
+        return isBftFailure
+                ? recording.indexEvents().decisions().stream()
+                        .filter(event -> !(event.payload() instanceof BftEvent.Endorsed))
+                        .toList()
+                : List.of();
     }
 
     /** Collects the messages from the first one that concerns the violation. */
