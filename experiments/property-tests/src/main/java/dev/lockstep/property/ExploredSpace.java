@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExploredSpace {
 
-    /** The fraction of tries that remain bounded runs, in which an assertion of the property always counts. */
+    /** The fraction of tries that remain bounded runs, which are never discarded. */
     private static final double BOUNDED = 0.1;
 
     private static final int ATTEMPTS = 4;
@@ -68,6 +68,14 @@ final class ExploredSpace {
         if (property == null) {
             return bounded;
         }
+        GeneratedArbitrary<Scenario> all = scenarios(simulated, space, bounded, property);
+        return space.simplest().runtimeRevision() == null
+                ? property.repeatedSeed().watch(all)
+                : all;
+    }
+
+    private static GeneratedArbitrary<Scenario> scenarios(
+            Simulated simulated, ScenarioSpace space, GeneratedArbitrary<Scenario> bounded, RunningProperty property) {
         Optional<Set<String>> written = property.writtenAttributes(simulated);
         String obstacle = written.isEmpty()
                 ? "the class file has no @Simulated directly on a Scenario parameter"
@@ -105,7 +113,7 @@ final class ExploredSpace {
         return checks.checksLeaks() || checks.undecided() != null ? "checks.leaks or checks.undecided is set" : null;
     }
 
-    private Arbitrary<Scenario> mixedWith(GeneratedArbitrary<Scenario> bounded) {
+    private GeneratedArbitrary<Scenario> mixedWith(GeneratedArbitrary<Scenario> bounded) {
         if (omitsLiveness()) {
             property.omissions().add("liveness bounds (liveness = false)");
         }

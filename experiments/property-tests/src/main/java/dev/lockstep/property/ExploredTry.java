@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scenarios of one try that come from exploration. Their deadlines hold only as generated, so the property receives them
- * without, and {@link Simulations#check} restores the deadlines of a scenario that is unchanged.
+ * with the progress check instead, and {@link Simulations#check} restores the deadlines of a scenario that is unchanged.
  */
 final class ExploredTry {
 
@@ -65,11 +65,16 @@ final class ExploredTry {
         return scenario.description().startsWith(MARK);
     }
 
+    /** Replaces the deadlines with the progress check of a bounded run, whose limits follow from the scenario that is run. */
     static Scenario withoutDeadlines(Scenario scenario) {
-        Checks checks = RecordCopy.with(RecordCopy.with(scenario.checks(), "recovery", null), "synchronousHop", null);
-        return scenario.toBuilder()
-                .checks(checks.withLiveness(null).withoutWatchdog())
-                .unvalidated();
+        Checks explored = scenario.checks();
+        Checks checks = Checks.defaults()
+                .withNodeFailures(explored.nodeFailurePolicy(), explored.restartFailedAfter())
+                .withApplicationChecksOf(explored);
+        if (explored.hasSetLinearizability()) {
+            checks = explored.linearizability() ? checks.withLinearizability() : checks.withoutLinearizability();
+        }
+        return ScenarioSpace.withChecks(scenario, ScenarioSpace.outlasting(scenario.duration(), checks));
     }
 
     /** Executes the try, and discards it if it fails for a reason that the generator may have caused. */

@@ -58,7 +58,7 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
         running.put(context.targetMethod(), current);
         PropertyExecutionResult result;
         try {
-            result = current.execute(property);
+            result = current.execute(property, context.attributes().seed().isPresent());
         } finally {
             running.remove(context.targetMethod());
         }

@@ -33,6 +33,7 @@ final class RunningProperty {
     private final Method method;
     private final ConsoleProgress progress;
     private final Omissions omissions = new Omissions();
+    private final RepeatedSeed repeatedSeed = new RepeatedSeed();
     private int tries;
     private int excused;
     private @Nullable Path unshrunk;
@@ -53,10 +54,14 @@ final class RunningProperty {
         return CURRENT.get();
     }
 
-    PropertyExecutionResult execute(PropertyExecutor property) {
+    PropertyExecutionResult execute(PropertyExecutor property, boolean hasFixedSeed) {
         CURRENT.set(this);
         try {
-            return PropertyChecks.around(name, method, omissions, property);
+            PropertyExecutionResult result = PropertyChecks.around(name, method, omissions, property);
+            if (result.throwable().isEmpty()) {
+                repeatedSeed.note(hasFixedSeed).ifPresent(RunningProperty::print);
+            }
+            return result;
         } finally {
             CURRENT.remove();
         }
@@ -84,6 +89,10 @@ final class RunningProperty {
 
     Omissions omissions() {
         return omissions;
+    }
+
+    RepeatedSeed repeatedSeed() {
+        return repeatedSeed;
     }
 
     void beginTry() {

@@ -341,7 +341,7 @@ record ScenarioSpace(
      * A protocol that declares no quorum may keep its state only in memory. If every replica may have restarted, a stall is therefore
      * only undecided, unless the property asks for {@code recovery}.
      */
-    private static Scenario withChecks(Scenario run, Checks checks) {
+    static Scenario withChecks(Scenario run, Checks checks) {
         long restarts = run.faults().faults().stream()
                 .flatMap(fault -> Stream.concat(Stream.of(fault), FaultType.handler(fault).mayInject(fault).stream()))
                 .filter(fault -> FaultType.of(fault).nodeState() == FaultType.NodeState.DOWN)
@@ -374,12 +374,15 @@ record ScenarioSpace(
     }
 
     /** Generated faults may stall a correct cluster, so in a run that outlasts the default watchdog a stall is only undecided. */
-    private Checks checks() {
-        Checks checks = file == null ? Checks.defaults() : file.checks();
+    static Checks outlasting(Duration duration, Checks checks) {
         Duration watchdog = checks.watchdog();
-        checks = watchdog != null && !checks.hasSetWatchdog() && watchdog.compareTo(duration) < 0
+        return watchdog != null && !checks.hasSetWatchdog() && watchdog.compareTo(duration) < 0
                 ? checks.withWatchdog(duration)
                 : checks;
+    }
+
+    private Checks checks() {
+        Checks checks = outlasting(duration, file == null ? Checks.defaults() : file.checks());
         checks = recovery == null ? checks : checks.withRecovery(recovery);
         return linearizability ? checks.withLinearizability() : checks;
     }

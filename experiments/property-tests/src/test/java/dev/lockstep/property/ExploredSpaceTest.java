@@ -103,6 +103,30 @@ class ExploredSpaceTest {
     }
 
     @Test
+    void aChangedScenarioIsStillCheckedForProgress() {
+        Consumer<Scenario> body =
+                scenario -> Simulations.check(scenario.toBuilder().nodes(3).build(), 1);
+        String rest =
+                ", nodes: 5, duration: 100s, checks: {watchdog: null}, workload: {closedLoop: {thinkTime: 500ms}}}";
+
+        assertThat(List.of("raft", "raft-stalling"))
+                .map(protocol -> ExploredTry.marked(Scenario.fromYaml("{protocol: " + protocol + rest)))
+                .map(scenario -> attempt(property("defaults"), scenario, body))
+                .containsExactly(Status.SATISFIED, Status.FALSIFIED);
+    }
+
+    @Test
+    void onlyASeedWithoutARevisionGetsANote() {
+        for (String name : List.of("fixedDuration", "older")) {
+            RunningProperty property = property(name);
+            ExploredSpace.scenarios(annotation(name), property);
+
+            assertThat(property.repeatedSeed().note(false)).isEmpty();
+            assertThat(property.repeatedSeed().note(true).isEmpty()).isEqualTo(name.equals("older"));
+        }
+    }
+
+    @Test
     void onlyAFewAssertionsOnUndecidedRunsOfExplorationAreDiscarded() {
         Scenario undecided = undecided();
         Consumer<Scenario> body =

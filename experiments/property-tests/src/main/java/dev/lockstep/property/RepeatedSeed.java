@@ -1,0 +1,40 @@
+package dev.lockstep.property;
+
+import dev.lockstep.scenario.Scenario;
+import java.util.Optional;
+
+/**
+ * Notices that a property repeats a seed without a fixed runtime revision. jqwik stores a sample as a seed and an index, and neither
+ * identifies its release, so a pass may say nothing about the failure for which they were saved.
+ */
+final class RepeatedSeed {
+
+    /** Regenerates a stored sample. jqwik's API does not show that there is one. */
+    private static final String REGENERATOR = "net.jqwik.engine.execution.GenerationInfo";
+
+    private boolean dependsOnRelease;
+    private boolean isStored;
+
+    /** Returns the same scenarios, which must be those of the latest revision. */
+    GeneratedArbitrary<Scenario> watch(GeneratedArbitrary<Scenario> scenarios) {
+        dependsOnRelease = true;
+        return new GeneratedArbitrary<>(
+                random -> {
+                    isStored |= StackWalker.getInstance()
+                            .walk(frames -> frames.anyMatch(
+                                    frame -> frame.getClassName().equals(REGENERATOR)));
+                    return scenarios.generate().apply(random);
+                },
+                scenarios.edges(),
+                scenarios.simplifiers());
+    }
+
+    /** Returns the note for a property that has passed, if it needs one. */
+    Optional<String> note(boolean hasFixedSeed) {
+        return dependsOnRelease && (hasFixedSeed || isStored)
+                ? Optional.of("note: if the " + (isStored ? "stored sample" : "seed")
+                        + " is from an earlier release, its runs were not repeated: add that release's revision to @Simulated,"
+                        + " such as set = \"runtimeRevision=5\"")
+                : Optional.empty();
+    }
+}
