@@ -8,8 +8,10 @@ public final class BenchmarkCommands {
     /** Returns shell commands. {@link Measurements} reads a transcript of them and their output. */
     public static String text() {
         return """
+                # Save the commands and their output in one file.
                 # Use a test cluster: this writes about 400 MB. List every member:
                 ENDPOINTS=HOST1:2379,HOST2:2379,HOST3:2379
+                etcdctl --endpoints=$ENDPOINTS endpoint status --cluster
                 # One serializable reader: network delay
                 etcdctl --endpoints=$ENDPOINTS put lockstep 12345678
                 benchmark --endpoints=$ENDPOINTS --target-leader --precise range lockstep --consistency=s --total=20000

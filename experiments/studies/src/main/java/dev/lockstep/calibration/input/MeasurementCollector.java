@@ -23,6 +23,8 @@ final class MeasurementCollector {
     private static final double DOUBTFUL = 1.3;
     private static final double IMPOSSIBLE = 2;
 
+    private static final double MAX_FAILED_FRACTION = 0.01;
+
     private final List<BenchmarkPoint> points = new ArrayList<>();
     private final List<Duration> roundTrips = new ArrayList<>();
     private final List<Duration> fsyncs = new ArrayList<>();
@@ -67,7 +69,36 @@ final class MeasurementCollector {
         warnings.add(source + ": " + message);
     }
 
+    /** Returns whether a run had few enough failed requests to be used. Warns of any. */
+    boolean acceptsFailures(String source, double failures, double requests) {
+        boolean isAccepted = failures <= MAX_FAILED_FRACTION * requests;
+        if (failures > 0) {
+            warn(
+                    source,
+                    (isAccepted ? "" : "not used, because ") + (long) failures + " of " + (long) requests
+                            + " requests failed");
+        }
+        return isAccepted;
+    }
+
+    /** Returns whether a rate limit, 0 for none, may have capped the throughput, and warns if so. */
+    boolean checkRateLimit(String source, double throughput, int limit) {
+        // Limiters fall well short of high rates, because they oversleep.
+        boolean isLimited = limit > 0 && throughput > limit / 2.0;
+        if (isLimited) {
+            warn(source, "the rate was limited to " + limit + "/s, so the throughput is only a lower bound");
+        }
+        return isLimited;
+    }
+
+    int size() {
+        return points.size() + roundTrips.size() + fsyncs.size();
+    }
+
     Measurements measurements() {
+        if (size() == 0 && !warnings.isEmpty()) {
+            throw new InvalidInputException(String.join("; ", warnings));
+        }
         Duration roundTrip = mean("ping", roundTrips);
         Duration fsync = mean("fio", fsyncs);
         return new Measurements(points, roundTrip, fsync, List.copyOf(warnings));

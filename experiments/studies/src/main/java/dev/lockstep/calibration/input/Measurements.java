@@ -30,7 +30,7 @@ public record Measurements(
      * Reads files, each of which is a table or a terminal transcript.
      *
      * @param members the cluster size of the points that do not state one
-     * @throws InvalidInputException if a file is unreadable or invalid, or has no measurement
+     * @throws InvalidInputException if a file is unreadable or invalid, or none has a usable result
      */
     public static Measurements read(List<Path> files, @Nullable Integer members) {
         MeasurementCollector collector = new MeasurementCollector();
@@ -48,6 +48,21 @@ public record Measurements(
     }
 
     private static void collect(String name, String text, @Nullable Integer members, MeasurementCollector collector) {
-        PointTable.read(name, text, members, collector);
+        List<Line> lines = Line.split(name, text);
+        Line output = lines.stream().filter(Transcript::isOutput).findFirst().orElse(null);
+        boolean hasTable = text.lines().anyMatch(PointTable::isHeader);
+        if (hasTable && output != null) {
+            throw output.invalid("pasted output and a table must be in separate files");
+        }
+        List<Command> commands = hasTable ? List.of() : CommandScanner.scan(lines);
+        if (output == null && commands.stream().allMatch(command -> command.tool() == Command.Tool.OTHER)) {
+            PointTable.read(name, text, members, collector);
+            return;
+        }
+        int before = collector.size();
+        Transcript.read(lines, commands, members, collector);
+        if (collector.size() == before) {
+            collector.warn(name, "the file has no usable result");
+        }
     }
 }

@@ -108,6 +108,10 @@ final class PointTable {
         }
         long latencyUnitNanos = latencyUnitNanos();
         for (Table.Row row : table) {
+            if (!hasLatency(row)) {
+                collector.warn(
+                        name, "for rows without latency, assumed that the cluster was the limit, not the client");
+            }
             try {
                 collector.add(new BenchmarkPoint(
                         members != null && word(row, Field.MEMBERS).isEmpty() ? members : count(row, Field.MEMBERS),
