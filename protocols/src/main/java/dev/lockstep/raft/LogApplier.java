@@ -24,10 +24,14 @@ final class LogApplier {
 
     private static final int MAX_APPLY_BATCH = 1024;
 
+    /** A response waits for its whole batch, so an apply thread gets small ones. */
+    private static final int MAX_WORKER_BATCH = 8;
+
     private final Server server;
     private final ReplicatedMachine machine;
     private final Compaction compaction;
     private final OpenRequests attached;
+    private final int maxBatch;
     private long lastApplied;
 
     /** Creates an applier for a machine that is at the commit index: either empty or restored from a snapshot. */
@@ -36,6 +40,7 @@ final class LogApplier {
         this.machine = machine;
         this.compaction = compaction;
         this.attached = attached;
+        this.maxBatch = server.options.replication().workerThreads() ? MAX_WORKER_BATCH : MAX_APPLY_BATCH;
         this.lastApplied = server.commitIndex;
     }
 
@@ -61,7 +66,7 @@ final class LogApplier {
             compaction.onApplied(context, committed, index);
         }
         while (lastApplied < index) {
-            apply(context, lastApplied + 1, Math.min(index, lastApplied + MAX_APPLY_BATCH));
+            apply(context, lastApplied + 1, Math.min(index, lastApplied + maxBatch));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.raft;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.Observer;
+import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -58,6 +59,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,7 @@ public final class RaftProtocol
                 BuiltInStore<RaftOptions>,
                 AttachedClients,
                 Connections.Provider,
+                WorkerPlan.Provider,
                 SizedProtocol,
                 SingleRequestBound {
 
@@ -127,6 +130,11 @@ public final class RaftProtocol
             throw new IllegalArgumentException("options.witnesses=" + ofReplica.witnesses()
                     + " must be the same on all servers; set it in the scenario's own options");
         }
+        boolean hasWorkers = ofReplica.replication().workerThreads();
+        if (hasWorkers != options.replication().workerThreads()) {
+            throw new IllegalArgumentException("options.replication.workerThreads=" + hasWorkers
+                    + " must be the same on all servers; set it in the scenario's own options");
+        }
         boolean isSeparate = ofReplica.replication().separateConnections();
         if (isSeparate != options.replication().separateConnections()) {
             throw new IllegalArgumentException("options.replication.separateConnections=" + isSeparate
@@ -138,6 +146,14 @@ public final class RaftProtocol
     @Override
     public Connections connections(Record options) {
         return ((RaftOptions) options).replication().separateConnections() ? PeerConnection.ALL : Connections.SINGLE;
+    }
+
+    @Internal
+    @Override
+    public Optional<WorkerPlan> workers(Record options) {
+        return ((RaftOptions) options).replication().workerThreads()
+                ? Optional.of(new WorkerRoutes())
+                : Optional.empty();
     }
 
     @Override

@@ -105,7 +105,8 @@ final class RandomOptions {
                 draw.happens("parallel", HALF),
                 draw.mostly("pipeline messages", base.replication().pipelineMessages(), List.of(1, 3)),
                 base.replication().exitOnLostLog(),
-                base.replication().separateConnections());
+                base.replication().separateConnections(),
+                base.replication().workerThreads());
     }
 
     private SnapshotOptions snapshots() {

@@ -23,6 +23,8 @@ import java.time.Duration;
  *     committed entries that it has acknowledged to the current leader
  * @param separateConnections whether entries, snapshots and all other messages use three connections, as in etcd.
  *     Heartbeats then neither wait behind entries nor keep their congestion window open
+ * @param workerThreads whether a simulated server applies entries and transfers data on other threads, so
+ *     that neither delays acknowledgments and timers
  */
 public record ReplicationOptions(
         Duration batchDelay,
@@ -34,7 +36,8 @@ public record ReplicationOptions(
         boolean parallelDiskWrite,
         int pipelineMessages,
         boolean exitOnLostLog,
-        boolean separateConnections) {
+        boolean separateConnections,
+        boolean workerThreads) {
 
     /** The default options, which follow production systems. */
     public static final ReplicationOptions DEFAULTS = new ReplicationOptions(
@@ -96,6 +99,7 @@ public record ReplicationOptions(
                 parallelDiskWrite,
                 0,
                 false,
+                false,
                 false);
     }
 
@@ -111,7 +115,8 @@ public record ReplicationOptions(
                 parallelDiskWrite,
                 pipelineMessages,
                 exitOnLostLog,
-                separateConnections);
+                separateConnections,
+                workerThreads);
     }
 
     /** Returns a copy with the given limits on the entries and bytes in flight to each follower. */
@@ -126,7 +131,8 @@ public record ReplicationOptions(
                 parallelDiskWrite,
                 pipelineMessages,
                 exitOnLostLog,
-                separateConnections);
+                separateConnections,
+                workerThreads);
     }
 
     /** Returns a copy with the given {@link #silentHeartbeats}. */
@@ -141,7 +147,8 @@ public record ReplicationOptions(
                 parallelDiskWrite,
                 pipelineMessages,
                 exitOnLostLog,
-                separateConnections);
+                separateConnections,
+                workerThreads);
     }
 
     /** Returns a copy with {@link #parallelDiskWrite} enabled or disabled. */
@@ -156,7 +163,8 @@ public record ReplicationOptions(
                 parallel,
                 pipelineMessages,
                 exitOnLostLog,
-                separateConnections);
+                separateConnections,
+                workerThreads);
     }
 
     private static void requireAtLeastOne(String name, int value) {

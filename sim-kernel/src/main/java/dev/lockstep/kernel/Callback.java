@@ -252,7 +252,8 @@ final class Callback implements NodeContext, StorageHost {
         }
         nodes.require(to);
         int sizeBytes = outgoing.add(to, message);
-        spend(nodes.costTable(node).send(sizeBytes));
+        Workers workers = nodes.workers(node);
+        spend(workers == null ? nodes.costTable(node).send(sizeBytes) : workers.sendNanos(message, sizeBytes));
     }
 
     @Override
@@ -295,7 +296,12 @@ final class Callback implements NodeContext, StorageHost {
         if (times < 0) {
             throw new IllegalArgumentException("times=" + times + " must not be negative (" + work + ")");
         }
-        spend(nodes.costTable(node).work(work) * times);
+        long nanos = nodes.costTable(node).work(work) * times;
+        if (work == CpuWork.APPLY && nanos > 0 && nodes.workers(node) != null) {
+            outgoing.add(node, new Workers.ApplyWork(nanos));
+        } else {
+            spend(nanos);
+        }
     }
 
     @Override

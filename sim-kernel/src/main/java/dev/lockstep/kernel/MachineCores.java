@@ -21,11 +21,14 @@ final class MachineCores {
     /** The time at which each core becomes free, as a binary min-heap. */
     private final long[] freeAtNanos;
 
-    /** The successor of each node in its machine's queue. All machines share the array. */
+    /** The successor of each waiter in its machine's queue. All machines share the array. */
     private final int[] links;
 
     /** For each core that runs a slowed callback: that callback, and the boots that follow it. */
     private final List<ArrayDeque<Turn>> slowed = new ArrayList<>();
+
+    /** A waiter is a node, followed by the number of its thread in this many bits. */
+    private final int threadBits;
 
     private int first = NO_NODE;
     private int last = NO_NODE;
@@ -33,16 +36,29 @@ final class MachineCores {
 
     private record Turn(int node, SlowedWork work) {}
 
-    MachineCores(int cores, int[] links) {
+    MachineCores(int cores, int[] links, int threads) {
+        this.threadBits = bitsFor(threads);
         this.freeAtNanos = new long[cores];
         this.links = links;
     }
 
     /** Returns the links for nodes that are in no queue. */
-    static int[] newLinks(int nodes) {
-        int[] links = new int[nodes];
+    static int[] newLinks(int nodes, int threads) {
+        int[] links = new int[nodes << bitsFor(threads)];
         Arrays.fill(links, NOT_QUEUED);
         return links;
+    }
+
+    private static int bitsFor(int threads) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(threads - 1);
+    }
+
+    int nodeOf(int waiter) {
+        return waiter >> threadBits;
+    }
+
+    int threadOf(int waiter) {
+        return waiter & ((1 << threadBits) - 1);
     }
 
     /** Returns whether a core is free and no node waits for it. */
@@ -50,31 +66,32 @@ final class MachineCores {
         return first == NO_NODE && freeAtNanos[0] <= nowNanos;
     }
 
-    /** Queues a node. One that crashed or paused while it waited may still be queued, and keeps its position. */
-    void enqueue(int node, Agenda agenda, long nowNanos) {
-        if (links[node] == NOT_QUEUED) {
-            links[node] = NO_NODE;
+    /** Queues a thread. One that crashed or paused while it waited may still be queued, and keeps its position. */
+    void enqueue(int node, int thread, Agenda agenda, long nowNanos) {
+        int waiter = node << threadBits | thread;
+        if (links[waiter] == NOT_QUEUED) {
+            links[waiter] = NO_NODE;
             if (first == NO_NODE) {
-                first = node;
+                first = waiter;
             } else {
-                links[last] = node;
+                links[last] = waiter;
             }
-            last = node;
+            last = waiter;
         }
         if (!isEventPending) {
             scheduleEvent(agenda, nowNanos);
         }
     }
 
-    /** Removes and returns the first waiting node, or returns {@link #NO_NODE} if none waits or no core is free. */
+    /** Removes and returns the first waiter, or returns {@link #NO_NODE} if none waits or no core is free. */
     int poll(long nowNanos) {
-        int node = first;
-        if (node == NO_NODE || freeAtNanos[0] > nowNanos) {
+        int waiter = first;
+        if (waiter == NO_NODE || freeAtNanos[0] > nowNanos) {
             return NO_NODE;
         }
-        first = links[node];
-        links[node] = NOT_QUEUED;
-        return node;
+        first = links[waiter];
+        links[waiter] = NOT_QUEUED;
+        return waiter;
     }
 
     /** Ends the handling of an {@link Agenda#CORE} event, and schedules the next if nodes still wait. */
@@ -156,6 +173,6 @@ final class MachineCores {
 
     private void scheduleEvent(Agenda agenda, long nowNanos) {
         isEventPending = true;
-        agenda.add(Math.max(nowNanos, freeAtNanos[0]), Agenda.CORE, first);
+        agenda.add(Math.max(nowNanos, freeAtNanos[0]), Agenda.CORE, nodeOf(first));
     }
 }

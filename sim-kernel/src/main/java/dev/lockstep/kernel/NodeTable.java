@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,28 @@ final class NodeTable {
     private @Nullable SimulatedStorage[] storages = new SimulatedStorage[0];
     private @Nullable LocalClock[] clocks = new LocalClock[0];
     private double[] cpuFactors = new double[0];
+    private Workers[] workers = new Workers[0];
+
+    /** Returns the workers of a node, or null if it has only its main thread. */
+    @Nullable
+    Workers workers(int node) {
+        return node < workers.length ? workers[node] : null;
+    }
+
+    /** Returns the threads of a node other than its main thread. */
+    List<Worker> workerThreads(int node) {
+        return node < workers.length ? workers[node].all() : List.of();
+    }
+
+    long sumOfWorkers(int node, ToLongFunction<Worker> counter) {
+        return node < workers.length
+                ? workers[node].all().stream().mapToLong(counter).sum()
+                : 0;
+    }
+
+    void setWorkers(Workers[] ofFirstNodes) {
+        workers = ofFirstNodes;
+    }
 
     void share(SharedMachines shared) {
         machines = shared;

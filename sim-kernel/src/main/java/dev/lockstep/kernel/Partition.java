@@ -306,6 +306,7 @@ final class Partition implements EventLoop, Host {
     @Override
     public void setCpuFactor(int node, double factor) {
         nodes.setCpuFactor(node, MachineLimits.requireFactor(factor));
+        nodes.workerThreads(node).forEach(worker -> worker.factorChanged(nowNanos()));
         faultsChanged(node);
     }
 

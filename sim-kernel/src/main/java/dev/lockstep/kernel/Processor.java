@@ -162,6 +162,15 @@ final class Processor {
     }
 
     private void accept(int entry, long nowNanos) {
+        Workers workers = nodes.workers(slab.to(entry));
+        if (workers == null || slab.from(entry) == slab.to(entry)) {
+            acceptOnMainThread(entry, nowNanos);
+        } else {
+            workers.arrive(entry, nowNanos);
+        }
+    }
+
+    void acceptOnMainThread(int entry, long nowNanos) {
         int to = slab.to(entry);
         if (isFree(to, nowNanos)) {
             handleMessage(to, entry, nowNanos);
@@ -201,17 +210,25 @@ final class Processor {
     }
 
     /**
-     * Gives a free core of a shared machine to the node that has waited longest. An event runs at most one callback, so
+     * Gives a free core of a shared machine to the thread that has waited longest. An event runs at most one callback, so
      * that stepping and triggered actions see each.
      */
     void assignCore(int nodeOnMachine, long nowNanos) {
         MachineCores cores = Objects.requireNonNull(nodes.sharedCores(nodeOnMachine));
-        int node = cores.poll(nowNanos);
-        if (node != MachineCores.NO_NODE && (nodes.flags(node) & NodeTable.WAITING) != 0) {
+        int waiter = cores.poll(nowNanos);
+        if (waiter != MachineCores.NO_NODE) {
+            runOnCore(cores.nodeOf(waiter), cores.threadOf(waiter), nowNanos);
+        }
+        cores.eventHandled(agenda, nowNanos);
+    }
+
+    private void runOnCore(int node, int thread, long nowNanos) {
+        if (thread > 0) {
+            nodes.workerThreads(node).get(thread - 1).run(nowNanos);
+        } else if ((nodes.flags(node) & NodeTable.WAITING) != 0) {
             nodes.setFlags(node, NodeTable.UP);
             handleNext(node, nodes.inboxHead(node), nowNanos);
         }
-        cores.eventHandled(agenda, nowNanos);
     }
 
     /** Handles the first inbox entry that is not a cancelled timer. */
@@ -296,6 +313,7 @@ final class Processor {
         delayed.crashed(node, nowNanos);
         sender.disconnect(node);
         releaseChain(nodes.inboxHead(node));
+        nodes.workerThreads(node).forEach(worker -> worker.crash(nowNanos));
         nodes.inboxes.cleared(node, nowNanos);
         releaseChain(nodes.outboxHead(node));
         nodes.setInbox(node, MessageSlab.NIL, MessageSlab.NIL);
@@ -311,6 +329,7 @@ final class Processor {
         if (nodes.addPauses(node, 1) == 1) {
             nodes.setBusyUntil(node, Math.max(0, nodes.busyUntil(node) - nowNanos));
             nodes.setFlags(node, NodeTable.UP | NodeTable.PAUSED);
+            nodes.workerThreads(node).forEach(worker -> worker.pause(nowNanos));
             observers.publish(nowNanos, node, new NodeLifecycle.Paused());
         }
     }
@@ -320,6 +339,7 @@ final class Processor {
             nodes.setBusyUntil(node, nodes.busyUntil(node) + nowNanos);
             nodes.setFlags(node, NodeTable.UP);
             observers.publish(nowNanos, node, new NodeLifecycle.Resumed());
+            nodes.workerThreads(node).forEach(worker -> worker.proceed(nowNanos));
             if (nodes.inboxHead(node) != MessageSlab.NIL || nodes.outboxHead(node) != MessageSlab.NIL) {
                 scheduleCompletion(node, nowNanos);
             }
@@ -343,7 +363,7 @@ final class Processor {
                 return true;
             }
             nodes.setFlags(node, NodeTable.UP | NodeTable.WAITING);
-            cores.enqueue(node, agenda, nowNanos);
+            cores.enqueue(node, 0, agenda, nowNanos);
             return false;
         }
         long turnNanos = scheduler.turn(node, nowNanos);
@@ -359,7 +379,11 @@ final class Processor {
         slab.release(entry);
         callback.begin(node, nowNanos, fingerprint.events());
         if (from != node) {
-            callback.spend(nodes.costTable(node).receive(sizeBytes));
+            Workers workers = nodes.workers(node);
+            callback.spend(
+                    workers == null
+                            ? nodes.costTable(node).receive(sizeBytes)
+                            : workers.receiveNanos(message, sizeBytes));
             ReceiveMeter meter = nodes.receives;
             if (meter != null) {
                 meter.received(node, sizeBytes, callback.cpuNanos());
@@ -448,7 +472,10 @@ final class Processor {
         }
         Outgoing outgoing = callback.outgoing();
         int count = outgoing.count();
-        if (busyNanos == 0) {
+        if (busyNanos == 0 && nodes.workers(node) != null) {
+            addToOutbox(node, outgoing, count);
+            releaseOutbox(node, nowNanos);
+        } else if (busyNanos == 0) {
             for (int i = 0; i < count; i++) {
                 sender.send(
                         node,
@@ -498,17 +525,28 @@ final class Processor {
             return;
         }
         nodes.setOutboxHead(node, MessageSlab.NIL);
+        Workers workers = nodes.workers(node);
         while (entry != MessageSlab.NIL) {
             int next = slab.next(entry);
-            int to = slab.to(entry);
-            Message message = slab.requireMessage(entry);
-            long hash = slab.contentHash(entry);
-            int sizeBytes = slab.sizeBytes(entry);
-            long cause = slab.cause(entry);
-            slab.release(entry);
-            sender.send(node, to, message, hash, sizeBytes, nowNanos, cause);
+            if (workers == null) {
+                transmit(entry, nowNanos);
+            } else {
+                workers.depart(entry, nowNanos);
+            }
             entry = next;
         }
+    }
+
+    /** Passes an outgoing entry to the network. */
+    void transmit(int entry, long nowNanos) {
+        int from = slab.from(entry);
+        int to = slab.to(entry);
+        Message message = slab.requireMessage(entry);
+        long hash = slab.contentHash(entry);
+        int sizeBytes = slab.sizeBytes(entry);
+        long cause = slab.cause(entry);
+        slab.release(entry);
+        sender.send(from, to, message, hash, sizeBytes, nowNanos, cause);
     }
 
     private void enqueue(int node, int entry, long nowNanos) {

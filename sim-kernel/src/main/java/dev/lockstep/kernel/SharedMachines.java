@@ -11,14 +11,14 @@ final class SharedMachines {
     private final MachineCores[] coresOf;
     private final SharedDisk[] diskOf;
 
-    SharedMachines(Placement placement, int cores) {
+    SharedMachines(Placement placement, int cores, int threads) {
         coresOf = new MachineCores[placement.replicas()];
         diskOf = new SharedDisk[placement.replicas()];
-        int[] links = MachineCores.newLinks(placement.replicas());
+        int[] links = MachineCores.newLinks(placement.replicas(), threads);
         for (int machine = 0; machine < placement.machines(); machine++) {
             List<Integer> replicas = placement.replicasOn(machine);
-            // a replica uses one core at a time
-            MachineCores shared = new MachineCores(Math.min(cores, replicas.size()), links);
+            // a thread uses one core at a time
+            MachineCores shared = new MachineCores(Math.min(cores, threads * replicas.size()), links, threads);
             SharedDisk disk = new SharedDisk(replicas.size());
             for (int replica : replicas) {
                 coresOf[replica] = shared;

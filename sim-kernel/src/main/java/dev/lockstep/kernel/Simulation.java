@@ -261,7 +261,7 @@ public final class Simulation implements Host, AutoCloseable {
     @Override
     public long cpuNanos(int node) {
         nodes.require(node);
-        return nodes.cpuNanos(node);
+        return nodes.cpuNanos(node) + nodes.sumOfWorkers(node, Worker::cpuNanos);
     }
 
     /**

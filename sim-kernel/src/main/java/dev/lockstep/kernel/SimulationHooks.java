@@ -5,6 +5,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.machine.LocalClock;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +119,15 @@ public final class SimulationHooks {
         if (loop instanceof Partitions) {
             throw new IllegalStateException("a partitioned simulation must not have shared machines");
         }
-        nodes.share(new SharedMachines(placement, cores));
+        nodes.share(new SharedMachines(placement, cores, threads(0)));
+    }
+
+    /** Gives worker threads to the nodes with the lowest ids. Call this before they start or share machines. */
+    public void addWorkers(int count, WorkerPlan plan) {
+        nodes.require(count - 1);
+        nodes.setWorkers(IntStream.range(0, count)
+                .mapToObj(node -> new Workers(node, plan, nodes, loop.of(node)))
+                .toArray(Workers[]::new));
     }
 
     /** Passes the name and condition of each "sometimes" assertion that a node evaluates to this listener. */
@@ -174,13 +185,34 @@ public final class SimulationHooks {
         return storage == null ? 0 : storage.unfinishedNanos(nowNanos);
     }
 
+    /** Returns the number of a node's threads. Thread 0 is the main thread, and the others are workers. */
+    public int threads(int node) {
+        return 1 + nodes.workerThreads(node).size();
+    }
+
+    /** Returns the part of a node's total CPU time that one of its threads has spent. */
+    public long threadCpuNanos(int node, int thread, long totalNanos) {
+        return partOf(node, thread, totalNanos, Worker::cpuNanos);
+    }
+
+    /** Returns the part of {@link Simulation#inboxNanos} that was spent waiting for one thread. */
+    public long inboxNanos(int node, int thread) {
+        return partOf(node, thread, simulation.inboxNanos(node), Worker::waitedNanos);
+    }
+
     /**
-     * Returns the number of messages and timers that have left a node's inbox. The count wraps around, so only
-     * differences are meaningful.
+     * Returns the number of entries that have left the queue of a thread. The count wraps around, so only differences
+     * are meaningful.
      */
-    public int inboxDepartures(int node) {
+    public int inboxDepartures(int node, int thread) {
         nodes.require(node);
-        return nodes.inboxes.departures(node);
+        return (int) partOf(node, thread, nodes.inboxes.departures(node), Worker::departures);
+    }
+
+    private long partOf(int node, int thread, long total, ToLongFunction<Worker> counter) {
+        return thread == 0
+                ? total - nodes.sumOfWorkers(node, counter)
+                : counter.applyAsLong(nodes.workerThreads(node).get(thread - 1));
     }
 
     /** Returns the number of entries that are waiting in a node's inbox. */

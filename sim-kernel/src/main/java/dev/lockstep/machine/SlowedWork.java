@@ -25,6 +25,10 @@ public final class SlowedWork {
         return endNanos;
     }
 
+    public double factor() {
+        return factor;
+    }
+
     public long remainingNanos(long nowNanos) {
         return Math.max(0, endNanos - Math.max(nowNanos, startNanos));
     }

@@ -80,6 +80,8 @@ public enum RuntimeFeature {
     ADAPTED_DEFAULT_MIX(6),
     /** The members of the etcd presets send entries, snapshots and other messages on separate connections. */
     ETCD_CONNECTIONS(6),
+    /** The members of the etcd presets apply entries and transfer data on worker threads. */
+    ETCD_WORKER_THREADS(6),
     /** The tuning controller reverts a change that lowers availability. */
     TUNING_KEEPS_AVAILABILITY(6),
     /** The scorecard moves the first leader through the regions. */

@@ -157,6 +157,9 @@ final class EtcdPreset implements Preset {
         if (RuntimeFeature.ETCD_CONNECTIONS.isIn(revision)) {
             options.withObjectProperty("replication").put("separateConnections", true);
         }
+        if (RuntimeFeature.ETCD_WORKER_THREADS.isIn(revision)) {
+            options.withObjectProperty("replication").put("workerThreads", true);
+        }
         return fields;
     }
 

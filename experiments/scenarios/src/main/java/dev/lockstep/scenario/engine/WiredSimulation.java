@@ -2,6 +2,7 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.Observer;
+import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationBuilder;
 import dev.lockstep.measure.ClientMeasure;
@@ -12,6 +13,7 @@ import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.scenario.Machines;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.LeakCheck;
 import dev.lockstep.scenario.checks.RunChecks;
@@ -72,12 +74,13 @@ record WiredSimulation(
         checks.monitor().ifPresent(builder::observer);
         checks.active().forEach(builder::invariant);
         Simulation simulation = build(builder, components);
-        shareMachines(components, simulation);
         components.addNodes(
                 !components.isStepped() && !partitions.splitsCluster(),
                 innermost,
                 (factory, costs, disk) -> simulation.addNode(decorated(factory, decorator, leaks), costs, disk),
                 factory -> simulation.addNode(decorated(factory, decorator, leaks)));
+        addWorkers(components.scenario(), simulation);
+        shareMachines(components, simulation);
         checks.watch(simulation);
         components.installOn(
                 simulation,
@@ -151,6 +154,15 @@ record WiredSimulation(
     long cpuNanos(int replica) {
         SharedCoreScheduler cores = components.cores();
         return simulation.cpuNanos(replica) + (cores == null ? 0 : cores.wakeUpNanos(replica));
+    }
+
+    /** A scenario with a {@code process} models a run on real threads, where a replica has no workers. */
+    private static void addWorkers(Scenario scenario, Simulation simulation) {
+        if (scenario.process() == null
+                && Protocols.named(scenario.protocol()) instanceof WorkerPlan.Provider provider) {
+            provider.workers(scenario.options())
+                    .ifPresent(plan -> simulation.hooks().addWorkers(scenario.nodes(), plan));
+        }
     }
 
     private static void shareMachines(RunComponents components, Simulation simulation) {

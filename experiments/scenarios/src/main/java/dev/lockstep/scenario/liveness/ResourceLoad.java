@@ -145,13 +145,18 @@ public final class ResourceLoad {
         /** The time slots in which a network queue was full. */
         private final BitSet overflowed = new BitSet(0);
 
+        // by thread
+        private final long[] waitedNanos;
+        private final int[] departures;
+
         private long overflows;
-        private int departures;
         private long syncs;
         private long sharedSyncNanos;
 
         Counters(int node) {
             this.node = node;
+            waitedNanos = new long[host.hooks().threads(node)];
+            departures = new int[waitedNanos.length];
             totalNanos = new long[NETWORK + network.queueWorkNanos(node, true).length];
             backlogNanos = totalNanos.clone();
             busyNanos = totalNanos.clone();
@@ -196,11 +201,20 @@ public final class ResourceLoad {
         /** The mean wait follows from Little's law. The inbox of a paused node fills without any load. */
         private void readInbox(long elapsedNanos) {
             long waited = host.inboxNanos(node) - totalNanos[INBOX];
-            int departed = host.hooks().inboxDepartures(node) - departures;
             totalNanos[INBOX] += waited;
-            departures += departed;
             busyNanos[INBOX] = host.hooks().isPaused(node) ? 0 : Math.min(elapsedNanos, waited);
-            delayNanos[INBOX] = waited / Math.max(1, Integer.toUnsignedLong(departed));
+            delayNanos[INBOX] = 0;
+            for (int thread = 0; thread < departures.length; thread++) {
+                delayNanos[INBOX] += readMeanWait(thread);
+            }
+        }
+
+        private long readMeanWait(int thread) {
+            long waited = host.hooks().inboxNanos(node, thread) - waitedNanos[thread];
+            int departed = host.hooks().inboxDepartures(node, thread) - departures[thread];
+            waitedNanos[thread] += waited;
+            departures[thread] += departed;
+            return waited / Math.max(1, Integer.toUnsignedLong(departed));
         }
 
         /** On a shared disk, a sync also waits for those of other nodes. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -103,9 +104,10 @@ public final class ClusterMeasurements {
      * Returns the use of each shared machine, or null if there are none.
      *
      * @param replicas the use of each replica; empty on real threads
+     * @param usedCores the mean number of cores that each of them used
      */
     @Nullable
-    List<MachineUse> machines(List<NodeUse> replicas, double operationsPerSecond) {
+    List<MachineUse> machines(List<NodeUse> replicas, IntToDoubleFunction usedCores, double operationsPerSecond) {
         if (machines == null) {
             return null;
         }
@@ -121,7 +123,7 @@ public final class ClusterMeasurements {
                     return new MachineUse(
                             machine,
                             ids.size(),
-                            total(own, replica -> replica.cpu() / cores),
+                            total(own, replica -> usedCores.applyAsDouble(replica.node()) / cores),
                             busiestCpu(own),
                             total(own, NodeUse::networkCard),
                             total(own, NodeUse::disk),

@@ -163,9 +163,13 @@ public final class ResultCollector {
         IntToLongFunction spentNanos =
                 node -> cpuNanos.applyAsLong(node) - simulation.hooks().unfinishedCpuNanos(node, endNanos);
         result.nodeCpuSeconds = nodeCpuSeconds(spentNanos);
-        result.nodes = nodeUse(simulation, spentNanos);
+        ThreadTimes cpu = new ThreadTimes(simulation.hooks(), scenario.nodes());
+        cpu.add(1, spentNanos);
+        result.nodes = nodeUse(simulation, cpu);
         result.nodeNames = nodeNames();
-        result.machines = measurements.ofCluster().machines(result.nodes, result.operationsPerSecond);
+        result.machines = measurements
+                .ofCluster()
+                .machines(result.nodes, node -> cpu.cores(node, (double) endNanos), result.operationsPerSecond);
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         addFaultImpacts(result);
@@ -283,7 +287,7 @@ public final class ResultCollector {
                 hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null,
                 explained.checks(),
                 measurements.decisions(),
-                measurements.ofCluster().machines(List.of(), operationsPerSecond()),
+                measurements.ofCluster().machines(List.of(), node -> 0, operationsPerSecond()),
                 measurements.ofCluster().overTime(endNanos),
                 nodeNames(),
                 window,
@@ -381,15 +385,14 @@ public final class ResultCollector {
         return List.copyOf(seconds);
     }
 
-    private List<NodeUse> nodeUse(Simulation simulation, IntToLongFunction cpuNanos) {
+    private List<NodeUse> nodeUse(Simulation simulation, ThreadTimes cpu) {
         double nanos = Math.max(1, endNanos);
 
         List<NodeUse> use = new ArrayList<>();
         for (int node = 0; node < scenario.nodes(); node++) {
             use.add(new NodeUse(
                     node,
-                    // work is charged in full when it begins, even if the run ends before it completes
-                    Math.min(1, cpuNanos.applyAsLong(node) / nanos),
+                    cpu.busiest(node, nanos),
                     simulation.inboxNanos(node) / nanos,
                     simulation.longestInbox(node),
                     Math.min(1, network.busierDirectionNanos(node) / nanos),

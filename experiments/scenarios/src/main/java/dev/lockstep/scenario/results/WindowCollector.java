@@ -170,7 +170,8 @@ public final class WindowCollector {
                 busiest(nodes),
                 totals == null
                         ? null
-                        : cluster.machines(nodes, outcome.requests().operationsPerSecond()));
+                        : cluster.machines(
+                                nodes, totals::cores, outcome.requests().operationsPerSecond()));
     }
 
     private static List<NodeUse> busiest(List<NodeUse> nodes) {

@@ -9,7 +9,6 @@ import dev.lockstep.measure.WindowMeasure;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.checks.CheckedRun;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
@@ -123,7 +122,7 @@ public final class WindowCosts {
     }
 
     final class Totals {
-        private final double[] cpu = new double[replicas];
+        private final ThreadTimes cpu = new ThreadTimes(simulation.hooks(), replicas);
         private final double[] inbox = new double[replicas];
         private final double[] nic = new double[replicas];
         private final double[] disk = new double[replicas];
@@ -143,8 +142,8 @@ public final class WindowCosts {
             messages += sign * traffic.messages();
             bytes += sign * traffic.bytes();
             regionLinkNanos += sign * network.busiestRegionLinkNanos().orElse(0);
+            cpu.add(sign, node -> cpuNanos.applyAsLong(node) - hooks.unfinishedCpuNanos(node, nowNanos));
             for (int node = 0; node < replicas; node++) {
-                cpu[node] += (double) sign * (cpuNanos.applyAsLong(node) - hooks.unfinishedCpuNanos(node, nowNanos));
                 inbox[node] += (double) sign * simulation.inboxNanos(node);
                 nic[node] += sign * network.busierDirectionNanos(node);
                 disk[node] += (double) sign * (simulation.diskNanos(node) - hooks.unfinishedDiskNanos(node, nowNanos));
@@ -157,7 +156,7 @@ public final class WindowCosts {
             if (successes > 0) {
                 costs.put("messagesPerOperation", (double) messages / successes);
                 costs.put("bytesPerOperation", (double) bytes / successes);
-                costs.put("cpuMicrosPerOperation", Arrays.stream(cpu).sum() / NANOS_PER_MICRO / successes);
+                costs.put("cpuMicrosPerOperation", cpu.totalNanos() / NANOS_PER_MICRO / successes);
                 costs.put("fsyncsPerOperation", (double) syncs / successes);
             }
             if (spreadCosts != null) {
@@ -170,11 +169,15 @@ public final class WindowCosts {
             return costs;
         }
 
+        double cores(int replica) {
+            return cpu.cores(replica, (double) nanos);
+        }
+
         List<NodeUse> nodes() {
             return IntStream.range(0, replicas)
                     .mapToObj(node -> new NodeUse(
                             node,
-                            fraction(cpu[node]),
+                            cpu.busiest(node, (double) nanos),
                             inbox[node] / nanos,
                             simulation.longestInbox(node),
                             fraction(nic[node]),

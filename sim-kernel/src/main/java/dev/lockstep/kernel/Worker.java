@@ -1,0 +1,155 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.machine.SlowedWork;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A thread of a node that spends CPU time on jobs in FIFO order. It slows down, pauses and crashes with its node, and
+ * competes for the cores of a shared machine. Waiting jobs count as entries of the node's inbox.
+ */
+final class Worker {
+
+    /** Receives the slab entry of a finished job. */
+    @FunctionalInterface
+    interface Stage {
+        void accept(int entry, long nowNanos);
+    }
+
+    private record Job(long nanos, int entry, Stage next) {}
+
+    private final int node;
+    private final int thread;
+    private final NodeTable nodes;
+    private final Partition partition;
+    private final Queue<Job> queue = new ArrayDeque<>();
+    private final InboxMeter meter = new InboxMeter();
+    private final Runnable onDue = this::finish;
+
+    /** The job that has left the queue. During a pause, it has the remaining time. */
+    private @Nullable Job current;
+
+    /** The CPU time of the current job, while it runs. */
+    private @Nullable SlowedWork running;
+
+    private long cpuNanos;
+
+    Worker(int node, int thread, NodeTable nodes, Partition partition) {
+        this.node = node;
+        this.thread = thread;
+        this.nodes = nodes;
+        this.partition = partition;
+    }
+
+    /** Passes an entry to the next stage after the earlier jobs and the given CPU time. */
+    void submit(long nanos, int entry, Stage next, long nowNanos) {
+        if (nanos == 0 && isIdle()) {
+            next.accept(entry, nowNanos);
+            return;
+        }
+        Job job = new Job(nanos, entry, next);
+        if (isIdle()) {
+            current = job;
+            proceed(nowNanos);
+        } else {
+            queue.add(job);
+            meter.enqueued(0, nowNanos);
+            nodes.inboxes.enqueued(node, nowNanos);
+        }
+    }
+
+    private boolean isIdle() {
+        return current == null && queue.isEmpty();
+    }
+
+    private boolean isRunnable() {
+        return running == null && !isIdle() && (nodes.flags(node) & NodeTable.PAUSED) == 0;
+    }
+
+    /** Runs the next job, or queues for a core. */
+    void proceed(long nowNanos) {
+        MachineCores cores = nodes.sharedCores(node);
+        if (cores == null || cores.isAvailable(nowNanos)) {
+            run(nowNanos);
+        } else if (isRunnable()) {
+            cores.enqueue(node, thread, partition.agenda, nowNanos);
+        }
+    }
+
+    /** Runs the next job, if there is one, on a core that is free. */
+    void run(long nowNanos) {
+        if (!isRunnable()) {
+            return;
+        }
+        if (current == null) {
+            current = queue.remove();
+            meter.dequeued(0, nowNanos);
+            nodes.inboxes.dequeued(node, nowNanos);
+        }
+        double factor = nodes.cpuFactor(node);
+        long nanos = Math.round(current.nanos * factor);
+        running = new SlowedWork(nowNanos, Math.addExact(nowNanos, nanos), factor);
+        cpuNanos += nanos;
+        partition.sender.schedule(running.endNanos(), onDue);
+        MachineCores cores = nodes.sharedCores(node);
+        if (cores != null) {
+            cores.occupy(node, nowNanos, nanos, factor);
+        }
+    }
+
+    /** An event cannot leave the agenda, so this is also called for work that has since moved. */
+    private void finish() {
+        long nowNanos = partition.nowNanos();
+        Job job = current;
+        if (job != null && running != null && running.endNanos() <= nowNanos) {
+            current = null;
+            running = null;
+            job.next.accept(job.entry, nowNanos);
+            proceed(nowNanos);
+        }
+    }
+
+    /** Shortens the running job if the node's CPU factor has dropped. */
+    void factorChanged(long nowNanos) {
+        if (running != null) {
+            cpuNanos -= running.reschedule(nowNanos, nowNanos, nodes.cpuFactor(node));
+            partition.sender.schedule(running.endNanos(), onDue);
+        }
+    }
+
+    /** Interrupts the running job until {@link #proceed}. */
+    void pause(long nowNanos) {
+        if (current != null && running != null) {
+            long leftNanos = running.remainingNanos(nowNanos);
+            cpuNanos -= leftNanos;
+            current = new Job(Math.round(leftNanos / running.factor()), current.entry, current.next);
+            running = null;
+        }
+    }
+
+    /** Discards all jobs. The caller clears the meter of the node's inbox. */
+    void crash(long nowNanos) {
+        pause(nowNanos);
+        if (current != null) {
+            partition.slab.release(current.entry);
+            current = null;
+        }
+        queue.forEach(job -> partition.slab.release(job.entry));
+        queue.clear();
+        meter.cleared(0, nowNanos);
+    }
+
+    /** Returns the CPU time spent so far. */
+    long cpuNanos() {
+        return cpuNanos - (running == null ? 0 : running.remainingNanos(partition.nowNanos()));
+    }
+
+    long waitedNanos() {
+        return meter.waitedNanos(0, partition.nowNanos());
+    }
+
+    int departures() {
+        return meter.departures(0);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.WorkerPlan;
+import dev.lockstep.node.Message;
+import java.util.List;
+
+/**
+ * The worker threads of one node, as stages before its inbox and after its outbox. A {@link WorkerPlan} selects the
+ * stages of each message.
+ *
+ * <pre>
+ *   network -> transfer -> inbox -> callback -> outbox -> apply -> transfer or relay -> network
+ * </pre>
+ */
+final class Workers {
+
+    /** Work for the apply thread. It passes through the outbox, which orders it among the callback's messages. */
+    record ApplyWork(long nanos) implements Message {
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long contentHash() {
+            return nanos;
+        }
+    }
+
+    private final WorkerPlan plan;
+    private final CostTable costs;
+    private final MessageSlab slab;
+    private final Worker transfer;
+    private final Worker apply;
+    private final Worker relay;
+    private final List<Worker> all;
+    private final Worker.Stage toInbox;
+    private final Worker.Stage toNetwork;
+    private final Worker.Stage toTransfer = this::transfer;
+    private final Worker.Stage discard;
+
+    Workers(int node, WorkerPlan plan, NodeTable nodes, Partition partition) {
+        this.plan = plan;
+        costs = nodes.costTable(node);
+        slab = partition.slab;
+        transfer = new Worker(node, 1, nodes, partition);
+        apply = new Worker(node, 2, nodes, partition);
+        relay = new Worker(node, 3, nodes, partition);
+        all = List.of(transfer, apply, relay);
+        toInbox = partition.processor::acceptOnMainThread;
+        toNetwork = partition.processor::transmit;
+        discard = (entry, nowNanos) -> slab.release(entry);
+    }
+
+    /** Returns the threads from 1 on. Thread 0 is the main thread. */
+    List<Worker> all() {
+        return all;
+    }
+
+    /** Returns what the main thread pays for sending a message. */
+    long sendNanos(Message message, int sizeBytes) {
+        return switch (plan.routeOf(message)) {
+            case MAIN -> costs.send(sizeBytes);
+            case DATA, RESULT -> costs.sendMessage;
+            case FREE, RELAYED -> 0;
+        };
+    }
+
+    /** Returns what the main thread pays for receiving a message. */
+    long receiveNanos(Message message, int sizeBytes) {
+        return plan.routeOf(message).isTransferred() ? costs.receiveMessage : costs.receive(sizeBytes);
+    }
+
+    /** Takes a message that has arrived from outside the node. */
+    void arrive(int entry, long nowNanos) {
+        if (plan.routeOf(slab.requireMessage(entry)).isTransferred()) {
+            transfer.submit(costs.receive(slab.sizeBytes(entry)) - costs.receiveMessage, entry, toInbox, nowNanos);
+        } else {
+            toInbox.accept(entry, nowNanos);
+        }
+    }
+
+    /** Takes an entry of the outbox. */
+    void depart(int entry, long nowNanos) {
+        Message message = slab.requireMessage(entry);
+        if (message instanceof ApplyWork work) {
+            apply.submit(work.nanos, entry, discard, nowNanos);
+            return;
+        }
+        switch (plan.routeOf(message)) {
+            case MAIN, FREE -> toNetwork.accept(entry, nowNanos);
+            case DATA -> transfer(entry, nowNanos);
+            case RESULT -> apply.submit(0, entry, toTransfer, nowNanos);
+            case RELAYED -> relay.submit(costs.send(slab.sizeBytes(entry)), entry, toNetwork, nowNanos);
+        }
+    }
+
+    private void transfer(int entry, long nowNanos) {
+        transfer.submit(costs.send(slab.sizeBytes(entry)) - costs.sendMessage, entry, toNetwork, nowNanos);
+    }
+}
