@@ -6,6 +6,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.CapacityFits;
 import dev.lockstep.report.CapacityReport;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.UndecidedRuns;
@@ -27,11 +28,13 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The result of {@link Experiment#capacity()}: the highest offered load that meets the thresholds, in each cell and arm.
@@ -46,9 +49,12 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
     private final Grid grid;
     private final SweepPlan plan;
     private final CapacityReport report;
+    private final CapacityFits fits;
     private final Selection all;
 
-    private CapacityResult(Grid grid, SweepPlan plan, List<CellCapacity> cells, CapacityReport report) {
+    private CapacityResult(
+            Grid grid, SweepPlan plan, List<CellCapacity> cells, CapacityFits fits, CapacityReport report) {
+        this.fits = fits;
         this.grid = grid;
         this.plan = plan;
         this.report = report;
@@ -67,24 +73,30 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
                 Setting.PARALLEL);
         SweepPlan plan = setup.prepare(setup.seedsOrFirst(5)).plan();
         List<String> bounds = SaturationPlan.withSuccess(setup.thresholds);
-        CapacitySweep sweep = new CapacitySweep(plan.cells(), scenario -> {
+        Function<Scenario, SaturationPlan> planner = scenario -> {
             requireSearchable(scenario, bounds);
             return new SaturationPlan(scenario, plan.seeds(), bounds, precision, maxRate);
-        });
+        };
+        CapacitySweep sweep = new CapacitySweep(plan.cells(), planner);
+        CapacityFits fits = new CapacityFits(plan.cells(), plan.varying(), !setup.isBestFitOnly);
+        fits.announcement(false).ifPresent(System.err::println);
         UndecidedRuns runs = new UndecidedRuns(SweepSink.NONE);
         String task = "capacity of " + plan.title();
         List<CellCapacity> cells = sweep.run(
                 setup.workers(),
                 new ConsoleProgress(task)::update,
                 cell -> plan.cells().size() == 1 ? runs : runs.within(cell));
-        List<String> replay = saveCapsules(plan, cells);
-        CapacityReport report = new CapacityReport(plan, cells, runs, replay);
+        fits.searchAfter(cells, planner, setup.workers(), runs);
+        List<String> ofBest = saveCapsules(plan, cells, "capacity-cell-");
+        List<String> ofOthers = saveCapsules(plan, fits.outcomes(), "capacity-fit-");
+        List<String> replay = ofBest.isEmpty() ? ofOthers : ofBest;
+        CapacityReport report = new CapacityReport(plan, cells, fits, runs, replay);
         // also for a caller that neither prints nor asserts
         report.summary().verdicts().stream()
                 .filter(verdict -> verdict.tone() != Tone.GOOD)
                 .forEach(verdict -> System.err.println("lockstep: " + task + ": " + verdict.text()));
         replay.forEach(System.err::println);
-        return new CapacityResult(setup.grid, plan, cells, report);
+        return new CapacityResult(setup.grid, plan, cells, fits, report);
     }
 
     /** The plan rejects these mistakes too, but in terms of the command line. */
@@ -97,14 +109,14 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
     }
 
     /** Saves a capsule for each failed cell, and returns the lines that replay the first. */
-    private static List<String> saveCapsules(SweepPlan plan, List<CellCapacity> cells) {
+    private static List<String> saveCapsules(SweepPlan plan, List<CellCapacity> cells, String prefix) {
         Path directory = SweepRunner.capsuleDirectory(plan);
         List<String> replay = List.of();
         for (CellCapacity cell : cells) {
             SaturationFailedException failure = cell.failure();
             if (failure != null) {
-                Path file = failure.capsule()
-                        .write(directory, "capacity-cell-" + cell.cell().index());
+                Path file =
+                        failure.capsule().write(directory, prefix + cell.cell().index());
                 if (replay.isEmpty()) {
                     replay = Searches.replay(cell.cell().scenario(), file);
                 }
@@ -131,6 +143,11 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
     /** Returns {@link Selection#estimate} for an experiment that has only one cell. */
     public Estimate estimate() {
         return all.estimate();
+    }
+
+    /** Returns {@link Selection#estimatesByFit} for an experiment that has only one cell. */
+    public Map<String, Estimate> estimatesByFit() {
+        return all.estimatesByFit();
     }
 
     /** Returns {@link Selection#curve} for an experiment that has only one cell. */
@@ -207,6 +224,16 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
          */
         public Estimate estimate() {
             return findEstimate().orElseThrow(this::notFound);
+        }
+
+        /**
+         * Returns the capacity under each of the equally good fits of the scenario's costs, by label, beginning with {@code best}.
+         * That is the only entry without fitted costs, or if no other fit was run.
+         *
+         * @throws NoSuchElementException if a fit has no value, as when a check failed with it
+         */
+        public Map<String, Estimate> estimatesByFit() {
+            return fits.range(FILTER.single(selected)).estimates();
         }
 
         /** Like {@link #estimate}, but empty if the capacity was not found. */

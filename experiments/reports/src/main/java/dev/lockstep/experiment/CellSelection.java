@@ -92,6 +92,16 @@ public final class CellSelection {
     }
 
     /**
+     * Returns a metric under each of the equally good fits of the scenario's costs, by label, beginning with {@code best}.
+     * That is the only entry without fitted costs, or if no other fit was run.
+     *
+     * @throws NoSuchElementException if a fit has no value, as when a check failed with it
+     */
+    public Map<String, Estimate> estimatesByFit(Metric metric) {
+        return result.fits().range(single(), resolve(metric)).estimates();
+    }
+
+    /**
      * Returns the difference from the first arm or from the control cell, paired by seed. If a run of either cell has
      * no value, its seed is excluded and a warning is printed on standard error.
      *

@@ -13,6 +13,7 @@ import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
@@ -91,8 +92,8 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
 
         SweepExecution execution = analysis.prepare(setup.workers());
         DiagnosisOutput output = new DiagnosisOutput(analysis, execution, false);
-        SweepCollector collector =
-                new SweepCollector(execution.plan(), output, Searches.capsules("diagnose", scenario, seeds.text()));
+        SweepCollector collector = new SweepCollector(
+                new FitSweep(execution, false), output, Searches.capsules("diagnose", scenario, seeds.text()));
         long startNanos = System.nanoTime();
         SweepResult sweep = execution.run(run -> {
             collector.completed(run);

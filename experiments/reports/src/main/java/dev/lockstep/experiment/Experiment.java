@@ -172,6 +172,14 @@ public final class Experiment {
         return with(copy -> copy.until = precision);
     }
 
+    /**
+     * Skips the range over equally good fits. With costs that were fitted to benchmark results, {@link #run} and {@link #capacity()}
+     * otherwise repeat their work for each fit.
+     */
+    public Experiment bestFitOnly() {
+        return with(copy -> copy.isBestFitOnly = true);
+    }
+
     /** Sets the number of runs that execute concurrently. Results do not depend on it. */
     public Experiment parallel(int count) {
         return with(copy -> copy.workers = Sweep.requireWorkers(count));

@@ -13,6 +13,7 @@ import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
@@ -173,7 +174,9 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
     @Override
     Optional<String> whyNotPassed() {
         List<String> reasons = new ArrayList<>();
-        if (sweep.checks().runs().passed() < sweep.plan().runs() - sweep.leftOut()) {
+        if (!sweep.isComplete()
+                || sweep.checks().runs().passed()
+                        < Math.max(sweep.runs(), sweep.checks().runs().total())) {
             reasons.add(findings());
         }
         if (!thresholds.areKept()) {
@@ -193,6 +196,10 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
 
     Grid grid() {
         return grid;
+    }
+
+    FitSweep fits() {
+        return collector.fits();
     }
 
     private CellSelection all() {

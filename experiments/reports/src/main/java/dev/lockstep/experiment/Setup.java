@@ -60,6 +60,7 @@ final class Setup {
     Path directory;
 
     boolean isResumed;
+    boolean isBestFitOnly;
     Design design = Design.GRID;
     List<String> constraints = List.of();
 
@@ -79,6 +80,7 @@ final class Setup {
         copy.workers = workers;
         copy.directory = directory;
         copy.isResumed = isResumed;
+        copy.isBestFitOnly = isBestFitOnly;
         copy.design = design;
         copy.constraints = constraints;
         copy.until = until;

@@ -16,6 +16,7 @@ import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
@@ -111,9 +112,11 @@ final class SweepRunner {
         Path capsules = setup.directory == null
                 ? capsuleDirectory(plan)
                 : SweepFolder.capsules(setup.directory.toAbsolutePath());
-        SweepCollector collector = new SweepCollector(plan, output, capsules);
+        FitSweep fits = new FitSweep(execution, output instanceof GridOutput && !setup.isBestFitOnly);
+        SweepCollector collector = new SweepCollector(fits, output, capsules);
+        collector.announcement(false).ifPresent(System.err::println);
         long startNanos = System.nanoTime();
-        SweepResult sweep = executeUntilInterrupted(output, run -> {
+        SweepResult sweep = executeUntilInterrupted(output, collector, run -> {
             collector.completed(run, thresholds);
             recorder.accept(run);
         });
@@ -141,13 +144,20 @@ final class SweepRunner {
     }
 
     /** The sweep has its own thread, because an interrupt would close the files that it is writing. */
-    private SweepResult executeUntilInterrupted(SweepOutput output, SweepSink sink) {
+    private SweepResult executeUntilInterrupted(SweepOutput output, SweepCollector collector, SweepSink sink) {
         OrderedExecutor<SweepResult> thread = new OrderedExecutor<>("sweep", 1);
         try {
-            thread.submit(() -> execute(output, sink));
+            thread.submit(() -> collector
+                    .fits()
+                    .runAfter(
+                            execute(output, sink),
+                            setup.directory,
+                            setup.isResumed,
+                            System.err::println,
+                            run -> collector.completedAlternative(run, thresholds)));
             return thread.take();
         } finally {
-            execution.stop();
+            collector.fits().stop();
             thread.closeAndWait();
         }
     }

@@ -32,6 +32,7 @@ public final class CapacityReport {
 
     private final SweepPlan plan;
     private final List<CellCapacity> cells;
+    private final CapacityFits fits;
     private final UndecidedRuns runs;
     private final List<String> replay;
 
@@ -44,7 +45,9 @@ public final class CapacityReport {
      * @param runs has received the runs of all searches
      * @param replay the lines that replay the first failure
      */
-    public CapacityReport(SweepPlan plan, List<CellCapacity> cells, UndecidedRuns runs, List<String> replay) {
+    public CapacityReport(
+            SweepPlan plan, List<CellCapacity> cells, CapacityFits fits, UndecidedRuns runs, List<String> replay) {
+        this.fits = fits;
         this.plan = plan;
         this.cells = List.copyOf(cells);
         this.runs = runs;
@@ -61,15 +64,21 @@ public final class CapacityReport {
 
     /** Returns whether every check passed, and every cell sustains some load. */
     public boolean isPassed() {
-        return runs.allPassed() && cells.stream().allMatch(CellCapacity::sustainsLoad);
+        return runs.allPassed() && fits.sustainLoad() && cells.stream().allMatch(CellCapacity::sustainsLoad);
     }
 
     /** Returns the verdicts, the capacities and the notes of the runs. */
     public Summary summary() {
         if (only != null) {
-            return runs.summary(new SaturationReport(only).summary());
+            return runs.summary(
+                    new SaturationReport(only).summary().with(fits.summary()).findings(replay));
         }
-        Summary summary = new Summary().findings(failures()).results(table()).results(TextWriter.lines(legend()));
+        Summary summary = new Summary()
+                .findings(failures())
+                .results(table())
+                .results(TextWriter.lines(legend()))
+                .results(notes())
+                .with(fits.summary());
         verdicts().forEach(summary::verdict);
         return runs.summary(summary);
     }
@@ -84,26 +93,32 @@ public final class CapacityReport {
             runs.print(out);
             verdicts().forEach(verdict -> out.println(verdict.text()));
         }
+        fits.printVerdict(out);
     }
 
     /** Returns the page; {@code command} reproduces it. */
     public Page page(String command) {
         if (only != null) {
-            return runs.on(SaturationPage.of(only, command));
+            return runs.on(fits.on(SaturationPage.of(only, command)));
         }
         CapacityCharts charts = new CapacityCharts(plan, cells);
         Report report = new Report(Report.RESULT).findings(failures());
         verdicts().forEach(report::banner);
-        report.charts(charts::capacity).table(table()).add(legend());
+        report.charts(charts::capacity).table(table()).add(legend()).notes(notes());
         report.section("Latency against load").charts(charts::latency);
         String subtitle =
                 "seeds " + plan.seeds() + "\n" + CellNames.text(plan.cells().get(0), plan.fixed());
-        return runs.on(withCurves(report.section("Load curves")).page("Capacity of " + title(), subtitle, command));
+        return runs.on(
+                fits.on(withCurves(report.section("Load curves")).page("Capacity of " + title(), subtitle, command)));
     }
 
     /** Returns why a search has no capacity, or an empty string. */
     public static String whyNotFound(Saturation search) {
         return new SaturationReport(search).verdict().map(Verdict::text).orElse("");
+    }
+
+    private List<String> notes() {
+        return DefaultCostsNote.lines(plan.cells().stream().map(Cell::scenario));
     }
 
     private String title() {

@@ -70,6 +70,10 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
         report(result, wallSeconds).print(out);
     }
 
+    List<String> shownMetrics(SweepResult result) {
+        return report(result, 0).measures();
+    }
+
     @Override
     public CellColumns columns() {
         return new AnalysisColumns(execution.plan(), analysis);

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report on a saturation search: the highest offered load that a system sustains. */
@@ -53,7 +54,7 @@ public final class SaturationReport {
     /** Returns the saturation point and what limits it. */
     @Internal
     public Summary summary() {
-        Summary summary = new Summary().results(TextWriter.lines(findings()));
+        Summary summary = new Summary().results(TextWriter.lines(findings())).results(notes());
         verdict().ifPresent(summary::verdict);
         return summary;
     }
@@ -82,13 +83,21 @@ public final class SaturationReport {
     }
 
     Report content() {
-        Report report = new Report(Report.RESULT).table(table()).gap().findings(findings());
+        Report report = new Report(Report.RESULT)
+                .table(table())
+                .gap()
+                .findings(findings())
+                .notes(notes());
         verdict().ifPresent(report::banner);
         if (!result.curve().isEmpty()) {
             report.section("Saturation").pageOnly(this::throughputChart).pageOnly(this::latencyChart);
             report.section("Utilization").pageOnly(this::useChart);
         }
         return report;
+    }
+
+    private List<String> notes() {
+        return DefaultCostsNote.lines(Stream.of(result.plan().scenario()));
     }
 
     /** Describes the saturation point, the peak throughput and the busiest resources. */
@@ -123,6 +132,7 @@ public final class SaturationReport {
         json.put("throughputSustainable", optimal() == null ? null : sustained(optimal()));
         json.put("seeds", result.seeds());
         json.put("curve", result.curve());
+        json.put("notes", DefaultCostsNote.of(Stream.of(result.plan().scenario())));
         return json;
     }
 

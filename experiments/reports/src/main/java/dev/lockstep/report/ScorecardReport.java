@@ -75,7 +75,7 @@ public final class ScorecardReport {
         conclusions().forEach(sentence -> lead.results(wrap(sentence)));
         // each experiment has its own window and leaders, so their range says nothing
         runNotes.notes().forEach(line -> lead.results(RunSummary.fit(line, Integer.MAX_VALUE)));
-        return lead.results(result.notes().stream().map(note -> "note: " + note).toList())
+        return lead.results(notes().stream().map(note -> "note: " + note).toList())
                 .results(unchecked());
     }
 
@@ -109,8 +109,7 @@ public final class ScorecardReport {
         Stream<String> ofScenarios =
                 plan.contenders().stream().flatMap(contender -> contender.scenario().notes().stream());
         json.put(
-                "notes",
-                Stream.concat(result.notes().stream(), ofScenarios).distinct().toList());
+                "notes", Stream.concat(notes().stream(), ofScenarios).distinct().toList());
         json.putAll(runNotes.fields());
         json.put("checks", result.checks());
         json.put("unchecked", unchecked());
@@ -161,7 +160,7 @@ public final class ScorecardReport {
                 .table(summary())
                 .prose(legend())
                 .prose(doubts(Stream.of(Section.values())))
-                .prose(result.notes());
+                .prose(notes());
         for (Section section : Section.values()) {
             if (!result.criteria(section).isEmpty()) {
                 report.section(section.heading()).prose(method(section));
@@ -192,6 +191,12 @@ public final class ScorecardReport {
 
     private static List<Block> grid(List<Chart> left, List<Chart> right) {
         return Report.inGrid(Stream.<Block>concat(left.stream(), right.stream()).toList());
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>(result.notes());
+        notes.addAll(DefaultCostsNote.of(plan.contenders().stream().map(Contender::scenario)));
+        return notes;
     }
 
     private String legend() {

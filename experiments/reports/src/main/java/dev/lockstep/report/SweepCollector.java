@@ -1,9 +1,12 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
@@ -25,6 +28,7 @@ public final class SweepCollector {
     private final SweepPlan plan;
     private final SweepOutput output;
     private final Path capsules;
+    private final FitSweep fits;
     private final NoteCounts noteCounts = new NoteCounts();
     private final NoteReport notes = new NoteReport(noteCounts);
     private @Nullable Path firstCapsule;
@@ -33,8 +37,9 @@ public final class SweepCollector {
      * Creates a collector that writes capsules to the directory {@code capsules}, which it creates at the first
      * failure.
      */
-    public SweepCollector(SweepPlan plan, SweepOutput output, Path capsules) {
-        this.plan = plan;
+    public SweepCollector(FitSweep fits, SweepOutput output, Path capsules) {
+        this.fits = fits;
+        this.plan = fits.firstPlan();
         this.output = output;
         this.capsules = capsules;
     }
@@ -44,9 +49,13 @@ public final class SweepCollector {
         output.completed(run);
         noteCounts.add(
                 plan.axes().isEmpty() ? "" : run.cell().text(), run.cell().scenario(), run.result());
+        saveCapsule(run, "cell-");
+    }
+
+    private void saveCapsule(SweepRun run, String prefix) {
         Capsule capsule = run.capsule();
         if (capsule != null) {
-            Path file = capsule.write(capsules, "cell-" + run.cell().index());
+            Path file = capsule.write(capsules, prefix + run.cell().index());
             if (firstCapsule == null) {
                 firstCapsule = file;
             }
@@ -61,6 +70,28 @@ public final class SweepCollector {
                 run.result(),
                 Map.of(),
                 run.cell().text() + ", seed " + run.result().seed());
+    }
+
+    /** Adds a run under an alternative fit. Its checks, thresholds and notes count like those of the best fit. */
+    public void completedAlternative(SweepRun run, Thresholds thresholds) {
+        Cell cell = fits.cells().reported(run.cell());
+        noteCounts.add(cell.text(), cell.scenario(), run.result());
+        saveCapsule(run, "fit-");
+        thresholds.addSimulated(
+                cell.scenario(),
+                run.result(),
+                Map.of(),
+                cell.text() + ", seed " + run.result().seed());
+    }
+
+    public FitSweep fits() {
+        return fits;
+    }
+
+    /** Returns the line that announces the runs under alternative fits, if there are any. */
+    public Optional<String> announcement(boolean isCommandLine) {
+        String runs = (plan.choice().until() == null ? "" : "up to ") + ReportNumbers.counted(fits.runs(), "more run");
+        return fits.runs() == 0 ? Optional.empty() : Optional.of(FitRangeReport.announcement(runs, isCommandLine));
     }
 
     /** Returns the capsule of the first failed run in grid order. */
@@ -78,6 +109,7 @@ public final class SweepCollector {
                 .thresholds(thresholds)
                 .findings(replay)
                 .with(output.summary(result, wallSeconds))
+                .with(fitReport(result).summary())
                 .results(notes.lines())
                 .results(List.of("fingerprint  " + result.fingerprint()));
     }
@@ -90,12 +122,27 @@ public final class SweepCollector {
 
     /** Returns the result as a JSON-serializable value. */
     public Object toJson(SweepResult result, double wallSeconds) {
-        return notes.inJson(output.toJson(result, wallSeconds));
+        Map<String, Object> fields = notes.fields();
+        fields.putAll(fitReport(result).fields());
+        return new ExtendedObject(output.toJson(result, wallSeconds), fields);
     }
 
     /** Returns the result as a page; {@code command} reproduces it. */
     public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
         Page page = output.page(result, thresholds, wallSeconds, command);
-        return SweepLines.withChecks(notes.on(page), result);
+        return SweepLines.withChecks(notes.on(fitReport(result).on(page, List.of())), result);
+    }
+
+    private FitRangeReport fitReport(SweepResult result) {
+        List<String> metrics =
+                fits.runs() > 0 && output instanceof GridOutput grid ? grid.shownMetrics(result) : List.of();
+        return new FitRangeReport(
+                plan.cells(),
+                plan.varying(),
+                metrics.stream()
+                        .flatMap(metric -> result.cells().stream()
+                                .filter(cell -> cell.runs() > 0)
+                                .map(cell -> fits.range(cell, metric)))
+                        .toList());
     }
 }

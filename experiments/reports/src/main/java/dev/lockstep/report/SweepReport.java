@@ -47,8 +47,8 @@ public final class SweepReport {
 
     SweepReport(SweepResult result, List<String> measures, int workers, double wallSeconds, double totalCpuSeconds) {
         this.result = result;
-        this.measures = (result.runs() == result.failed() ? result.plan().metrics(measures) : result.metrics())
-                .resolve(measures);
+        this.measures =
+                (hasOnlyFailures(result) ? result.plan().metrics(measures) : result.metrics()).resolve(measures);
         this.workers = workers;
         this.wallSeconds = wallSeconds;
         this.totalCpuSeconds = totalCpuSeconds;
@@ -96,6 +96,14 @@ public final class SweepReport {
             part.content().accept(report.section(part.heading()));
         }
         return report;
+    }
+
+    private static boolean hasOnlyFailures(SweepResult result) {
+        return result.cells().stream().allMatch(cell -> cell.violations() == cell.runs());
+    }
+
+    List<String> measures() {
+        return measures;
     }
 
     private MetricLabels labels() {
@@ -207,7 +215,7 @@ public final class SweepReport {
         if (result.runs() == 0) {
             return "no run has finished, so there are no metrics";
         }
-        if (result.failed() == result.runs()) {
+        if (hasOnlyFailures(result)) {
             return "a check failed in every run, so there are no metrics";
         }
         String others = String.join(", ", result.plan().measureNames());

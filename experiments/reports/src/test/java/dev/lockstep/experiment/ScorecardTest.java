@@ -32,7 +32,9 @@ class ScorecardTest {
 
     @Test
     void allChecksPassAndEachProtocolHasItsSmallestCluster() {
-        assertThat(RESULT.assertPassed().toString()).containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
+        assertThat(RESULT.assertPassed().toString())
+                .containsOnlyOnce("note: default costs")
+                .containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
     }
 
     @Test

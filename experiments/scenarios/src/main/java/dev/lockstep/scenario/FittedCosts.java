@@ -1,9 +1,13 @@
 package dev.lockstep.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +33,47 @@ public record FittedCosts(
         @Nullable Double leaveOneOutError,
         @Nullable String nextMeasurement) {
 
+    /** The label of the best fit in results. */
+    public static final String BEST = "best";
+
     public FittedCosts {
         alternatives = List.copyOf(alternatives);
-        if (alternatives.stream().map(Alternative::label).distinct().count() < alternatives.size()) {
+        if (alternatives.stream()
+                        .map(Alternative::label)
+                        .filter(label -> !label.equals(BEST))
+                        .distinct()
+                        .count()
+                < alternatives.size()) {
             throw new IllegalArgumentException("alternatives="
-                    + alternatives.stream().map(Alternative::label).toList() + " must have different labels");
+                    + alternatives.stream().map(Alternative::label).toList()
+                    + " must have different labels, other than " + BEST);
         }
         if (leaveOneOutError != null && !(leaveOneOutError >= 1)) {
             throw new IllegalArgumentException("leaveOneOutError=" + leaveOneOutError + " must be at least 1");
         }
+    }
+
+    /** Returns whether the contents of a cost file are of this kind. */
+    public static boolean isIn(JsonNode file) {
+        return file.has("fittedFor");
+    }
+
+    /** Returns the fit from which a scenario has its costs. */
+    public static Optional<FittedCosts> of(Scenario scenario) {
+        return Optional.ofNullable(CostOrigin.of(scenario.unset()).fit());
+    }
+
+    /** Returns the scenario under each alternative of its fit, by label, without those that its own fields make redundant. */
+    public static Map<String, Scenario> alternativesOf(Scenario scenario) {
+        Map<String, Scenario> distinct = new LinkedHashMap<>();
+        for (Alternative alternative :
+                of(scenario).map(FittedCosts::alternatives).orElse(List.of())) {
+            Scenario other = CostOrigin.of(scenario.unset()).under(alternative, scenario);
+            if (!other.equals(scenario) && !distinct.containsValue(other)) {
+                distinct.put(alternative.label(), other);
+            }
+        }
+        return distinct;
     }
 
     /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the scenario fields that can name a file of measurements instead of containing a value. The field of the
- * same name in that file replaces the name.
+ * same name in that file replaces the name. A {@linkplain FittedCosts fitted file} is embedded as a whole.
  */
 @Internal
 public final class MeasuredParts {
@@ -52,7 +52,13 @@ public final class MeasuredParts {
             if (!part.isObject()) {
                 throw new InvalidInputException(file + " has no " + field);
             }
-            scenario.set(field, part);
+            if (field.equals(CostOrigin.COSTS) && FittedCosts.isIn(tree)) {
+                // validated here, where an error can name the file
+                LockstepMapper.yaml().bind(tree, FittedCosts.class);
+                scenario.putObject(field).set(CostOrigin.FIT, tree);
+            } else {
+                scenario.set(field, part);
+            }
         } catch (InvalidInputException e) {
             String writer = field.equals("pauses") ? "real --out" : "calibrate";
             throw new InvalidInputException(

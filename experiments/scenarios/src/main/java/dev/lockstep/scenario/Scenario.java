@@ -411,6 +411,7 @@ public record Scenario(
                 .forEach(notes::add);
         notes.addAll(PlacementNotes.of(this));
         notes.addAll(presetWarnings());
+        notes.addAll(CostOrigin.of(unset).notes(this));
         new AllowedFaults(this).note().ifPresent(notes::add);
         if (targetsMissingLeader()) {
             notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");

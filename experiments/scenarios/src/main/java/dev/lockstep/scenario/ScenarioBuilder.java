@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.FormerValue;
@@ -196,12 +197,36 @@ public final class ScenarioBuilder {
     /** Sets the CPU cost model of the replicas. The default is {@link TypicalCosts#SERVER}. */
     public ScenarioBuilder costs(CostModel costs) {
         this.costs = costs;
+        unset = unset.withOrigin(CostOrigin.of(unset).with(CostOrigin.COSTS));
         return this;
+    }
+
+    /**
+     * Takes the costs from a file of {@code lockstep calibrate}, as {@code costs: NAME} does. A file that was fitted to benchmark
+     * results also supplies the disk unless one is set, and the topology if it is still the default.
+     *
+     * @param name stands for {@code costs/NAME.yaml}, unless it ends in {@code .yaml}
+     * @throws IllegalArgumentException if the file is missing or invalid
+     */
+    public ScenarioBuilder costs(String name) {
+        ObjectNode fields = new CostOrigin.Models(costs, disk, network).toTree();
+        CostOrigin before = CostOrigin.of(unset).assign(fields, CostOrigin.COSTS);
+        MeasuredParts.resolve(fields.put(CostOrigin.COSTS, name), CostOrigin.COSTS, null);
+        CostOrigin after = CostOrigin.expand(fields, before);
+        return models(CostOrigin.Models.bind(fields), after);
+    }
+
+    ScenarioBuilder models(CostOrigin.Models models, CostOrigin origin) {
+        costs = models.costs();
+        disk = models.disk();
+        network = models.network();
+        return unset(unset.withOrigin(origin));
     }
 
     /** Sets the disk model of each replica. The default is {@link Disk#defaults}. */
     public ScenarioBuilder disk(Disk disk) {
         this.disk = disk;
+        unset = unset.withOrigin(CostOrigin.of(unset).with(CostOrigin.DISK));
         return this;
     }
 

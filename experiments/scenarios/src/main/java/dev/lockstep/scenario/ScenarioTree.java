@@ -100,7 +100,10 @@ public final class ScenarioTree {
     /** Returns the tree of a scenario, with every field written out. */
     public static ScenarioTree of(Scenario scenario) {
         return new ScenarioTree(
-                (ObjectNode) LockstepMapper.json().toTree(scenario), null, scenario.unset(), RuntimeRevision.LATEST);
+                (ObjectNode) LockstepMapper.json().toTree(scenario),
+                null,
+                scenario.unset().withOrigin(CostOrigin.of(scenario.unset())),
+                RuntimeRevision.LATEST);
     }
 
     /**
@@ -253,6 +256,9 @@ public final class ScenarioTree {
                 changed.remove("nodes");
             }
             Presets.unset(changed, field.path());
+            if (stillUnset != null && stillUnset.origin() instanceof CostOrigin origin) {
+                stillUnset = stillUnset.withOrigin(origin.assign(changed, String.join(".", field.path())));
+            }
             field.applyTo(changed);
             stillUnset = stillUnset == null ? null : stillUnset.without(String.join(".", field.path()));
             if (!Suggestions.isSameName(changed.path(PROTOCOL).asText(), before.asText())) {
@@ -422,6 +428,7 @@ public final class ScenarioTree {
         rest.remove(OPTIONS);
         rest.remove(ADMINISTRATION);
         MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));
+        CostOrigin costOrigin = CostOrigin.expand(rest, costOrigin());
         if (file != null) {
             RelativeFiles.resolve(rest, file);
         }
@@ -431,7 +438,8 @@ public final class ScenarioTree {
         Scenario complete = bound.toBuilder()
                 .unset(Objects.requireNonNullElse(unset, bound.unset())
                         .withAutomaticOf(bound.unset())
-                        .withSource(presetSource))
+                        .withSource(presetSource)
+                        .withOrigin(costOrigin))
                 .runtimeRevision(revisionOf(root).orElse(null))
                 .administration(AdministrationParser.read(root.path(ADMINISTRATION), protocol))
                 .unvalidated();
@@ -477,6 +485,19 @@ public final class ScenarioTree {
             // the base of a sweep may name a missing file that every cell replaces
             return toJson();
         }
+    }
+
+    /** Returns a tree whose JSON omits the fields that fitted costs supply, so that they do not read as the user's own. */
+    @Internal
+    public ScenarioTree withoutInheritedCosts() {
+        ObjectNode fields = root.deepCopy();
+        Optional.ofNullable(costOrigin()).ifPresent(origin -> origin.abbreviate(fields));
+        return new ScenarioTree(fields, file, unset, release);
+    }
+
+    /** Returns null unless this tree was made from a scenario. */
+    private @Nullable CostOrigin costOrigin() {
+        return unset != null && unset.origin() instanceof CostOrigin origin ? origin : null;
     }
 
     private ObjectNode withLocatedClasses() {

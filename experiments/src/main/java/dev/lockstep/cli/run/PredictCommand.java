@@ -11,6 +11,7 @@ import dev.lockstep.report.PredictionError;
 import dev.lockstep.report.PredictionReport;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.RealResult;
@@ -65,6 +66,12 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
 
     private Scenario calibrated(Scenario scenario) {
         String protocol = scenario.protocol();
+        if (costs == null && FittedCosts.of(scenario).isPresent()) {
+            throw new InvalidInputException(
+                    "the scenario's costs were fitted to a cluster's benchmark results, so they cannot predict"
+                            + " real threads on this machine. Remove them, and run: "
+                            + CommandLines.of(List.of("calibrate", protocol)));
+        }
         if (costs == null && scenario.process() != null) {
             return scenario;
         }

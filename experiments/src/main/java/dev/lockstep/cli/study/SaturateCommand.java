@@ -9,14 +9,17 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.CapacityFits;
 import dev.lockstep.report.SaturationPage;
 import dev.lockstep.report.SaturationReport;
 import dev.lockstep.report.UndecidedRuns;
+import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationFailedException;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SaturationSearch;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import java.io.PrintStream;
@@ -86,6 +89,9 @@ public final class SaturateCommand extends Subcommand {
     @Mixin
     private Workers workers = new Workers();
 
+    @Mixin
+    private final FitOption fitOption = new FitOption();
+
     public SaturateCommand(Terminal terminal) {
         super(terminal, SharedOption.SUMMARY, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
@@ -96,12 +102,25 @@ public final class SaturateCommand extends Subcommand {
         int runsAtOnce = workers.count();
         session.status("saturate   scenario " + plan.scenario().name());
         session.studies(List.of(plan.scenario()));
+        Cell cell = Cell.of(0, Map.of(), plan.scenario());
+        CapacityFits fits = new CapacityFits(List.of(cell), List.of(), fitOption.wantsRange());
+        fits.announcement(true).ifPresent(session.messages()::println);
         Recorder recorder = session.startRecording(plan.scenario().name(), null);
         try {
             UndecidedRuns undecided = new UndecidedRuns(recorder);
             Saturation result = search(plan, runsAtOnce, undecided);
-            print(result, undecided);
-            return result.seedsWithoutLoad() > 0 ? ExitCode.FAILED : ExitCode.HELD;
+            fits.searchAfter(
+                    List.of(new CellCapacity(cell, result, null, 0)),
+                    other -> new SaturationPlan(other, plan.seeds(), plan.bounds(), plan.precision(), plan.mostRate()),
+                    runsAtOnce,
+                    undecided);
+            print(result, fits, undecided);
+            for (CellCapacity other : fits.outcomes()) {
+                if (other.failure() != null) {
+                    return saveCapsule(other.failure());
+                }
+            }
+            return result.seedsWithoutLoad() > 0 || !fits.sustainLoad() ? ExitCode.FAILED : ExitCode.HELD;
         } catch (SaturationFailedException e) {
             return fail(e);
         }
@@ -120,30 +139,36 @@ public final class SaturateCommand extends Subcommand {
         }
     }
 
-    private void print(Saturation result, UndecidedRuns undecided) {
+    private void print(Saturation result, CapacityFits fits, UndecidedRuns undecided) {
         SaturationReport shown = new SaturationReport(result);
         if (session.isJson()) {
             Map<String, @Nullable Object> object = new LinkedHashMap<>(shown.toJson());
+            object.putAll(fits.fields());
             undecided.putInto(object);
             session.printJson(object);
+            fits.failures().forEach(session.messages()::println);
         } else {
-            session.printText(undecided.summary(shown.summary()), out -> {
+            session.printText(undecided.summary(shown.summary().with(fits.summary())), out -> {
                 shown.print(out);
                 undecided.print(out);
+                fits.printVerdict(out);
             });
         }
 
-        session.writeReport(command -> undecided.on(SaturationPage.of(result, command)));
+        session.writeReport(command -> undecided.on(fits.on(SaturationPage.of(result, command))));
     }
 
     private int fail(SaturationFailedException failure) {
 
         PrintStream stream = session.messages();
-        Path file = failure.capsule().write(Path.of(""));
         stream.println("A CHECK FAILED");
         stream.println(failure.getMessage());
         stream.println(failure.capsule().violation().text());
-        session.printReplay(file);
+        return saveCapsule(failure);
+    }
+
+    private int saveCapsule(SaturationFailedException failure) {
+        session.printReplay(failure.capsule().write(Path.of("")));
 
         return ExitCode.ofFailure(List.of(failure.capsule().violation()), session);
     }

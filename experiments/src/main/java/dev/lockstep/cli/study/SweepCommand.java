@@ -15,6 +15,8 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.FitCells;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.RunPlace;
@@ -94,6 +96,9 @@ public final class SweepCommand extends Subcommand {
     private Workers workers = new Workers();
 
     @Mixin
+    private final FitOption fitOption = new FitOption();
+
+    @Mixin
     private final DistributionOptions distribution = new DistributionOptions();
 
     @Option(names = "--yes", description = "Allow more than a million runs.")
@@ -144,7 +149,13 @@ public final class SweepCommand extends Subcommand {
         try {
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            return new SweepSession(session, execution, analysis.output(execution, measures), bounds, out)
+            return new SweepSession(
+                            session,
+                            execution,
+                            new FitSweep(execution, fitOption.wantsRange()),
+                            analysis.output(execution, measures),
+                            bounds,
+                            out)
                     .reportingCost()
                     .resuming(isResumed)
                     .withParquet(analysis.isParquet())
@@ -157,7 +168,7 @@ public final class SweepCommand extends Subcommand {
             }
             FailedCode.rethrowOutOfMemory(e);
             int exitCode = session.defect(e);
-            List<String> assignments = new ArrayList<>(e.cell().standaloneAssignments());
+            List<String> assignments = new ArrayList<>(FitCells.standaloneAssignments(e.cell()));
             if (execution.plan().base().defaultRevision() < RuntimeRevision.LATEST) {
                 assignments.add(
                         ScenarioTree.REVISION + "=" + e.cell().scenario().effectiveRevision());

@@ -14,6 +14,7 @@ import dev.lockstep.report.SweepCollector;
 import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.RunColumns;
 import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.SweepExecution;
@@ -38,6 +39,7 @@ final class SweepSession {
     private final Thresholds thresholds;
 
     private final @Nullable Path folder;
+    private final FitSweep fits;
     private final SweepCollector collector;
     private boolean isParquet;
     private boolean shrink;
@@ -50,13 +52,23 @@ final class SweepSession {
             SweepOutput output,
             Thresholds thresholds,
             @Nullable Path folder) {
+        this(session, execution, new FitSweep(execution, false), output, thresholds, folder);
+    }
+
+    SweepSession(
+            CommandSession session,
+            SweepExecution execution,
+            FitSweep fits,
+            SweepOutput output,
+            Thresholds thresholds,
+            @Nullable Path folder) {
+        this.fits = fits;
         this.session = session;
         this.execution = execution;
         this.output = output;
         this.thresholds = thresholds;
         this.folder = folder;
-        this.collector = new SweepCollector(
-                execution.plan(), output, folder == null ? Path.of("") : SweepFolder.capsules(folder));
+        this.collector = new SweepCollector(fits, output, folder == null ? Path.of("") : SweepFolder.capsules(folder));
     }
 
     /** Sets whether to resume the sweep in the output directory, if there is one. */
@@ -89,17 +101,20 @@ final class SweepSession {
 
     /** Runs the sweep until it ends or is interrupted, records it under {@code subject}, and returns the exit code. */
     int run(String subject) {
-        session.onInterrupt(execution::stop);
+        session.onInterrupt(fits::stop);
         execution.preparing(thresholds::prepare);
         Recorder recorder = session.startRecording(subject, execution.plan().runs());
         if (!session.isJson()) {
             output.printHeading(session.out());
         }
         session.studies(execution.plan().cells().stream().map(Cell::scenario).toList());
+        collector.announcement(true).ifPresent(session.messages()::println);
         long startNanos = System.nanoTime();
-        SweepResult result = output.counted(execute(recorder));
+        SweepResult best = output.counted(execute(recorder));
+        double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+        SweepResult result = fits.runs() == 0 ? best : withAlternatives(best);
         session.fingerprint(result.fingerprint());
-        report(result, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
+        report(result, wallSeconds);
         if (shrink && !session.isInterrupted()) {
             collector.firstCapsule().ifPresent(capsule -> ShrinkSession.afterFailure(session, capsule));
         }
@@ -107,7 +122,7 @@ final class SweepSession {
     }
 
     private int exitCode(SweepResult result) {
-        if (session.isInterrupted() && !result.isComplete()) {
+        if (session.isInterrupted() && !(result.isComplete() && fits.isComplete())) {
             return ExitCode.INTERRUPTED;
         }
         return result.held() && thresholds.areKept() && output.isGood()
@@ -141,6 +156,17 @@ final class SweepSession {
                 }
                 return result;
             }
+        }
+    }
+
+    private SweepResult withAlternatives(SweepResult best) {
+        events = 0;
+        try (SweepProgress progress = new SweepProgress(session)) {
+            return session.expendable(() -> fits.runAfter(best, folder, isResumed, session::status, run -> {
+                collector.completedAlternative(run, thresholds);
+                events += run.result().events();
+                progress.ended(run.index() + 1L, fits.runs(), events);
+            }));
         }
     }
 
@@ -184,6 +210,8 @@ final class SweepSession {
         if (!result.isComplete()) {
             session.status(
                     "interrupted: " + result.runs() + " of " + execution.plan().runs() + " runs");
+        } else if (!fits.isComplete()) {
+            session.status("interrupted: runs of the equally good fits are missing");
         }
         output.write(result, stream);
         session.writeReport(command -> collector.page(result, thresholds, wallSeconds, command));

@@ -38,6 +38,7 @@ class ScorecardCommandTest {
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(output.out)
                 .containsOnlyOnce("all checks held")
+                .doesNotContain("note: default costs")
                 .containsOnlyOnce("network.congestionControl=CUBIC")
                 .contains("electionTimeoutMin=", "reads.mode=READ_INDEX", "persistence=")
                 .containsPattern("majority partition +0 %, .* 100 %, 0 s")

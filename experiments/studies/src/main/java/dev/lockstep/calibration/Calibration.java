@@ -6,6 +6,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.scenario.Disk;
+import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.SharedProcess;
@@ -45,6 +46,12 @@ public record Calibration(
         try {
             JsonNode tree = FormatHeader.COSTS.removeFrom(
                     "the file", LockstepMapper.yaml().readTree(text));
+            if (FittedCosts.isIn(tree)) {
+                throw new InvalidInputException(
+                        "these costs were fitted to a cluster's benchmark results, so they cannot predict"
+                                + " real threads on this machine. Calibrate without --measurements for that, or use 'costs: "
+                                + name + "' with run, saturate or sweep");
+            }
             return LockstepMapper.yaml().bind(tree, Calibration.class);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(file + ": " + e.getMessage(), e);

@@ -25,6 +25,7 @@ public final class CapacitySweep {
     private final AtomicInteger endedCells = new AtomicInteger();
     private final AtomicInteger endedRuns = new AtomicInteger();
     private volatile boolean isOver;
+    private boolean hasCurves = true;
 
     /**
      * Validates the search of every cell.
@@ -37,6 +38,12 @@ public final class CapacitySweep {
                 .map(cell -> naming(cell, () -> planner.apply(cell.scenario())))
                 .toList();
         cells.forEach(cell -> new ClusterMemory(cell.scenario()).require());
+    }
+
+    /** Omits the runs that measure the load curves. */
+    public CapacitySweep withoutCurves() {
+        hasCurves = false;
+        return this;
     }
 
     /**
@@ -78,7 +85,8 @@ public final class CapacitySweep {
             undecided.addAndGet(run.result().isDecided() ? 0 : 1);
         });
         try {
-            return new CellCapacity(cell, naming(cell, search::run), null, undecided.get());
+            return new CellCapacity(
+                    cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve), null, undecided.get());
         } catch (SaturationFailedException failure) {
             return new CellCapacity(cell, null, failure, undecided.get());
         } finally {

@@ -75,6 +75,12 @@ public final class SaturationSearch {
         return findAll().stream().map(Found::seed).toList();
     }
 
+    /** Like {@link #run}, without the load curve. */
+    Saturation runWithoutCurve() {
+        List<Found> found = findAll();
+        return new Saturation(plan, found.stream().map(Found::seed).toList(), rate(found), List.of());
+    }
+
     private List<Found> findAll() {
         List<Found> found = new ArrayList<>();
         Found first = find(plan.seeds().at(0), 0, lattice.stepsPerDoubling());

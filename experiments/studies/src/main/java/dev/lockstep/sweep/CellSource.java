@@ -110,10 +110,12 @@ final class CellSource {
         return new ScenarioFields(tree, written);
     }
 
-    /** Returns the defaults of a cell, which follow the settings of its preset if those are valid. */
+    /** Returns the defaults of a cell, which follow its cost file and the settings of its preset if those are valid. */
     private ScenarioTree defaults(List<String> protocolAssignments, List<String> others) {
         ScenarioTree common = withDefaults.computeIfAbsent(protocolAssignments, this::withDefaults);
-        List<String> ofPreset = others.stream().filter(Presets::isAssignment).toList();
+        List<String> ofPreset = others.stream()
+                .filter(assignment -> Presets.isAssignment(assignment) || assignment.startsWith("costs="))
+                .toList();
         try {
             return ofPreset.isEmpty()
                     ? common

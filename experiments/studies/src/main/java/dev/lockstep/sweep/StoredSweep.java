@@ -12,6 +12,7 @@ import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.scenario.DefaultWorkload;
+import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.ClassHashes;
@@ -138,7 +139,10 @@ public record StoredSweep(
             throw new InvalidInputException("with --shard, runtimeRevision must not vary from " + revisions.getMin()
                     + " to " + revisions.getMax() + ", because this built-in scenario differs between them");
         }
-        return latest;
+        return plan.cells().stream()
+                        .anyMatch(cell -> FittedCosts.of(cell.scenario()).isPresent())
+                ? latest.withoutInheritedCosts()
+                : latest;
     }
 
     /** A merge rebuilds the cells from the stored base, which lacks the parts of its settings that cannot be read alone. */

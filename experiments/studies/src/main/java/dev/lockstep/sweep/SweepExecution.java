@@ -88,6 +88,13 @@ public final class SweepExecution {
         return plan;
     }
 
+    /** Returns a local execution of another plan, with the same workers, preparation and progress reports. */
+    SweepExecution of(SweepPlan other) {
+        SweepExecution execution = new SweepExecution(other, workers, executor);
+        execution.progressLines = progressLines;
+        return execution;
+    }
+
     /** Returns the number of workers: the requested number, capped at the number of runs. */
     public int workers() {
         return workers;

@@ -12,7 +12,7 @@ import java.util.Map;
 /** Aggregates the runs of a sweep incrementally. */
 final class SweepSummary {
 
-    private static final int MAX_LISTED = 20;
+    static final int MAX_LISTED = 20;
 
     private final SweepPlan plan;
     private final List<CellStatistics> cells = new ArrayList<>();

@@ -31,13 +31,16 @@ public final class UnsetFields {
     private final @Nullable ObjectNode source;
     private final List<FormerValue> former;
     private final @Nullable Record context;
+    private final @Nullable Record origin;
 
     private UnsetFields(
             Collection<String> names,
             Collection<String> automatic,
             @Nullable ObjectNode source,
             List<FormerValue> former,
-            @Nullable Record context) {
+            @Nullable Record context,
+            @Nullable Record origin) {
+        this.origin = origin;
         this.context = context;
         this.former = List.copyOf(former);
         this.source = source;
@@ -47,7 +50,7 @@ public final class UnsetFields {
 
     /** Returns unset fields that mean the same as their default. They affect neither equality nor serialization. */
     public static UnsetFields of(String... names) {
-        return new UnsetFields(List.of(names), List.of(), null, List.of(), null);
+        return new UnsetFields(List.of(names), List.of(), null, List.of(), null, null);
     }
 
     /**
@@ -55,7 +58,7 @@ public final class UnsetFields {
      * {@value #AUTO}.
      */
     public static UnsetFields automatic(String... names) {
-        return new UnsetFields(List.of(), List.of(names), null, List.of(), null);
+        return new UnsetFields(List.of(), List.of(names), null, List.of(), null, null);
     }
 
     /** Returns the names of the fields of a record class that accept {@value #AUTO}. */
@@ -79,23 +82,24 @@ public final class UnsetFields {
                 automatic.stream().filter(other -> !other.equals(name)).toList(),
                 source,
                 former.stream().filter(value -> !value.overlaps(path)).toList(),
-                context);
+                context,
+                origin);
     }
 
     /** Returns a copy in which {@code name} is reset to {@value #AUTO}. */
     public UnsetFields withAutomatic(String name) {
         return new UnsetFields(
-                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former, context);
+                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former, context, origin);
     }
 
     /** Returns a copy that has the automatic fields of {@code other} instead of its own. */
     public UnsetFields withAutomaticOf(UnsetFields other) {
-        return new UnsetFields(names, other.automatic, source, former, context);
+        return new UnsetFields(names, other.automatic, source, former, context, origin);
     }
 
     /** Returns a copy that holds the fields as the user wrote them. They affect neither equality nor serialization. */
     public UnsetFields withSource(@Nullable ObjectNode written) {
-        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former, context);
+        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former, context, origin);
     }
 
     /** Returns a copy of the argument of {@link #withSource}, or null. */
@@ -105,7 +109,7 @@ public final class UnsetFields {
 
     /** Returns a copy with fields that follow the runtime revision until they are set. They affect neither equality nor serialization. */
     public UnsetFields withFormer(List<FormerValue> values) {
-        return new UnsetFields(names, automatic, source, values, context);
+        return new UnsetFields(names, automatic, source, values, context, origin);
     }
 
     /** Returns the assignments that give the unset fields the values that they had in a runtime revision. */
@@ -118,12 +122,22 @@ public final class UnsetFields {
 
     /** Returns a copy with a value from outside the record on which its defaults depend. It affects neither equality nor serialization. */
     public UnsetFields withContext(Record value) {
-        return new UnsetFields(names, automatic, source, former, value);
+        return new UnsetFields(names, automatic, source, former, value, origin);
     }
 
     /** Returns the argument of {@link #withContext}, or null. */
     public @Nullable Record context() {
         return context;
+    }
+
+    /** Returns a copy that records where the values of nested fields come from. It affects neither equality nor serialization. */
+    public UnsetFields withOrigin(Record value) {
+        return new UnsetFields(names, automatic, source, former, context, value);
+    }
+
+    /** Returns the argument of {@link #withOrigin}, or null. */
+    public @Nullable Record origin() {
+        return origin;
     }
 
     Set<String> automaticNames() {

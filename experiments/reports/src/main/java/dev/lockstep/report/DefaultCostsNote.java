@@ -1,0 +1,33 @@
+package dev.lockstep.report;
+
+import dev.lockstep.host.CostModel;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.TypicalCosts;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The measured error of an absolute capacity that rests on the default CPU costs. */
+final class DefaultCostsNote {
+
+    /** The sizing guide quotes this. With its prefix, it must fit one line of the scorecard. */
+    static final String TEXT = "default costs overstated four etcd benchmarks 5.8x (median), up to 19x; see calibrate";
+
+    private DefaultCostsNote() {}
+
+    /** Returns the note if a scenario has the default costs per message and operation, and otherwise nothing. */
+    static List<String> of(Stream<Scenario> scenarios) {
+        return scenarios.map(Scenario::costs).anyMatch(DefaultCostsNote::isDefault) ? List.of(TEXT) : List.of();
+    }
+
+    /** Like {@link #of}, as lines to print. */
+    static List<String> lines(Stream<Scenario> scenarios) {
+        return of(scenarios).stream().map(note -> NoteText.PREFIX + note).toList();
+    }
+
+    private static boolean isDefault(CostModel costs) {
+        return costs.receiveMessage().equals(TypicalCosts.SERVER.receiveMessage())
+                && costs.sendMessage().equals(TypicalCosts.SERVER.sendMessage())
+                && costs.apply().equals(TypicalCosts.SERVER.apply())
+                && costs.handle() == null;
+    }
+}

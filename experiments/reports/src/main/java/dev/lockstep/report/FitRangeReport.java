@@ -1,0 +1,157 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Section;
+import dev.lockstep.scenario.FittedCosts;
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.FitRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The ranges over equally good fits and their limits, as text, JSON and part of a page. It is empty without fitted costs. */
+final class FitRangeReport {
+
+    private final List<FittedCosts> fits;
+    private final List<Axis> varying;
+    private final List<FitRange> ranges;
+
+    /** Creates the report on some cells; {@code ranges} is empty if only the best fit was run. */
+    FitRangeReport(List<Cell> cells, List<Axis> varying, List<FitRange> ranges) {
+        this.fits = cells.stream()
+                .flatMap(cell -> FittedCosts.of(cell.scenario()).stream())
+                .distinct()
+                .toList();
+        this.varying = varying;
+        this.ranges = ranges.stream().filter(range -> range.values().size() > 1).toList();
+    }
+
+    /** Returns the line that announces additional work, such as {@code 20 more runs}. */
+    static String announcement(String work, boolean isCommandLine) {
+        return RunSummary.labelled(
+                "fits",
+                work + " for the range over equally good fits; to skip, use "
+                        + (isCommandLine ? "--best-fit-only" : "bestFitOnly()"));
+    }
+
+    Summary summary() {
+        Summary summary = new Summary().results(table());
+        facts().forEach(fact ->
+                summary.results(RunSummary.fit(RunSummary.labelled(fact.label(), fact.text()), Integer.MAX_VALUE)));
+        return summary;
+    }
+
+    Page on(Page page, List<Block> opening) {
+        if (fits.isEmpty()) {
+            return page;
+        }
+        List<Section> sections = new ArrayList<>(page.sections());
+        List<Block> blocks = new ArrayList<>(opening);
+        blocks.addAll(sections.get(0).blocks());
+        if (!ranges.isEmpty()) {
+            blocks.add(table().toTable());
+        }
+        blocks.add(new Facts(facts()));
+        sections.set(0, new Section(sections.get(0).heading(), blocks));
+        return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    Map<String, Object> fields() {
+        if (fits.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("ranges", ranges.stream().map(FitRangeReport::toJson).toList());
+        json.put(
+                "files",
+                fits.stream()
+                        .map(fit -> new Quality(fit.fittedFor(), fit.leaveOneOutError(), fit.nextMeasurement()))
+                        .toList());
+        json.put(
+                "notes",
+                facts().stream().map(fact -> fact.label() + ": " + fact.text()).toList());
+        return Map.of("fits", json);
+    }
+
+    private record Quality(
+            String fittedFor,
+            @Nullable Double leaveOneOutError,
+            @Nullable String nextMeasurement) {}
+
+    private static Map<String, Object> toJson(FitRange range) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("cell", range.cell().index());
+        json.put("parameters", range.cell().parameters());
+        json.put("metric", range.metric());
+        range.whyAbsent().ifPresentOrElse(reason -> json.put("whyAbsent", reason), () -> {
+            json.put("low", range.low());
+            json.put("high", range.high());
+            json.put("openEnded", range.isOpenEnded());
+        });
+        json.put("byFit", range.values());
+        return json;
+    }
+
+    private TextTable table() {
+        TextTable table = new TextTable();
+        varying.forEach(axis -> table.text(axis.path()));
+        table.text("metric").figures("best fit", "range over fits");
+        for (FitRange range : ranges) {
+            List<String> row = new ArrayList<>();
+            varying.forEach(axis -> row.add(range.cell().parameters().getOrDefault(axis.path(), "")));
+            Estimate best = range.best();
+            row.add(range.metric());
+            row.add(best == null ? ReportNumbers.NONE : best.meanText(FitRangeReport::number));
+            row.add(range.whyAbsent()
+                    .map(reason -> "none: " + reason)
+                    .orElseGet(() -> number(range.low()) + " to " + (range.isOpenEnded() ? "above " : "")
+                            + number(range.high())));
+            table.row(row.toArray(new String[0]));
+        }
+        return table;
+    }
+
+    private static String number(double value) {
+        return NumberFormats.significant(value, 3);
+    }
+
+    private List<Fact> facts() {
+        if (fits.isEmpty()) {
+            return List.of();
+        }
+        List<Fact> facts = new ArrayList<>();
+        facts.add(new Fact(
+                "range",
+                ranges.isEmpty()
+                        ? "none: these results are of the best fit only"
+                        : "lowest to highest mean of the equally good fits, not an interval over seeds. It covers"
+                                + " only what the measured points leave open, not the model's error"));
+        for (FittedCosts fit : fits) {
+            String which = fits.size() == 1 ? "" : "cost file " + (fits.indexOf(fit) + 1) + ": ";
+            Double error = fit.leaveOneOutError();
+            facts.add(new Fact(
+                    "fit error",
+                    which
+                            + (error == null
+                                    ? "unknown: the file has no leave-one-out error"
+                                    : String.format(
+                                            Locale.ROOT,
+                                            "a factor of %.2f in throughput (leave-one-out median)",
+                                            error))));
+            if (fit.nextMeasurement() != null) {
+                facts.add(new Fact("to narrow", which + "measure " + fit.nextMeasurement()));
+            }
+        }
+        facts.add(new Fact("percentiles", "not fitted: do not rely on them, or on a threshold on one"));
+        return facts;
+    }
+}

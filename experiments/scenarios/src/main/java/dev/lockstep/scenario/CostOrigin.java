@@ -1,0 +1,220 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.data.UnsetFields;
+import dev.lockstep.host.CostModel;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.network.Topology;
+import dev.lockstep.preset.Presets;
+import dev.lockstep.scenario.syntax.FieldAssignment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks which CPU costs, disk fields and network delays of a scenario are its own, and which it inherits from a fit or the
+ * defaults. Where all fields are written out, a field is inherited if it was never assigned and still has the inherited value.
+ *
+ * @param fit null if the defaults are inherited
+ * @param assigned the paths that the user has set
+ */
+record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
+
+    static final String COSTS = "costs";
+    static final String DISK = "disk";
+
+    /** The field of {@code costs} that embeds a fitted file until the scenario is bound. */
+    static final String FIT = "fit";
+
+    private static final String NETWORK = "network";
+    private static final String TOPOLOGY = "network.topology";
+    private static final String MESH = TOPOLOGY + ".mesh";
+
+    /** The objects whose fields are inherited one by one, the innermost first. */
+    private static final List<String> GROUPS = List.of("costs.handle", COSTS, DISK, MESH, TOPOLOGY);
+
+    private static final Models DEFAULTS = Models.of(
+            TypicalCosts.SERVER, Disk.defaults(), NetworkConfig.defaults().topology());
+
+    /** The fields of a scenario that a fit affects. */
+    record Models(CostModel costs, Disk disk, NetworkConfig network) {
+
+        static Models of(CostModel costs, Disk disk, Topology topology) {
+            return new Models(costs, disk, NetworkConfig.defaults().withTopology(topology));
+        }
+
+        static Models of(Scenario scenario) {
+            return new Models(scenario.costs(), scenario.disk(), scenario.network());
+        }
+
+        static Models bind(ObjectNode fields) {
+            return LockstepMapper.json().bindOver(DEFAULTS, fields);
+        }
+
+        ObjectNode toTree() {
+            return (ObjectNode) LockstepMapper.json().toTree(this);
+        }
+    }
+
+    static CostOrigin of(UnsetFields unset) {
+        return unset.origin() instanceof CostOrigin origin ? origin : new CostOrigin(null, List.of());
+    }
+
+    /**
+     * Replaces an embedded fit by its values, except where the scenario has its own.
+     *
+     * @param before the origin of the fields if they are all written out; null if they are as the user wrote them
+     */
+    static CostOrigin expand(ObjectNode fields, @Nullable CostOrigin before) {
+        if (before != null) {
+            if (before.fit == null && !fields.path(COSTS).has(FIT)) {
+                return before;
+            }
+            before.abbreviate(fields);
+        }
+        if (!fields.path(COSTS).has(FIT)) {
+            return new CostOrigin(null, List.copyOf(values(fields).keySet()));
+        }
+        JsonNode file = fields.withObjectProperty(COSTS).remove(FIT);
+        if (fields.path(DISK).equals(file.path(DISK))) {
+            // costs and disk name the same file
+            fields.remove(DISK);
+        }
+        CostOrigin origin = new CostOrigin(
+                LockstepMapper.json().bind(file, FittedCosts.class),
+                List.copyOf(values(fields).keySet()));
+        fillIn(fields, origin.inherited());
+        return origin;
+    }
+
+    /** Reduces fields that are all written out to the scenario's own and the embedded fit. */
+    void abbreviate(ObjectNode fields) {
+        removeInherited(fields);
+        if (fit != null) {
+            fields.withObjectProperty(COSTS).set(FIT, LockstepMapper.json().toTree(fit));
+        }
+    }
+
+    /** Prepares fields that are all written out for an assignment, and returns their origin after it. */
+    CostOrigin assign(ObjectNode fields, String path) {
+        if (fit != null && path.equals(COSTS)) {
+            removeInherited(fields);
+            fillIn(fields, DEFAULTS);
+        } else if (fit != null
+                && path.equals(Presets.RTT)
+                && ownPaths(fields).stream().noneMatch(own -> overlap(own, TOPOLOGY))) {
+            // a preset replaces only the default topology
+            fields.withObjectProperty(NETWORK).set("topology", DEFAULTS.toTree().at(pointer(TOPOLOGY)));
+        }
+        return with(path.equals(Presets.RTT) ? TOPOLOGY : path);
+    }
+
+    /** Returns the origin after an assignment. Replacing all costs discards the fit. */
+    CostOrigin with(String path) {
+        return new CostOrigin(
+                path.equals(COSTS) ? null : fit,
+                Stream.concat(assigned.stream(), Stream.of(path)).distinct().toList());
+    }
+
+    /** Returns the scenario with the values of another fit instead of those that it inherits. */
+    Scenario under(FittedCosts.Alternative other, Scenario scenario) {
+        ObjectNode fields = Models.of(scenario).toTree();
+        removeInherited(fields);
+        fillIn(fields, Models.of(other.costs(), other.disk(), other.topology()));
+        return scenario.toBuilder().models(Models.bind(fields), with(COSTS)).build();
+    }
+
+    /** Returns how a scenario departs from the system that was fitted. */
+    List<String> notes(Scenario scenario) {
+        if (fit == null) {
+            return List.of();
+        }
+        List<String> notes = new ArrayList<>();
+        JsonNode source = scenario.unset().source();
+        String system = source == null
+                ? scenario.protocol()
+                : source.path(Presets.PRESET).asText();
+        if (!Suggestions.isSameName(system, fit.fittedFor())) {
+            notes.add("the costs were fitted for " + fit.fittedFor() + ", and may not apply to " + system);
+        }
+        List<String> own = ownPaths(Models.of(scenario).toTree());
+        if (!own.isEmpty()) {
+            notes.add("the scenario overrides every fit in " + String.join(", ", own));
+        }
+        return notes;
+    }
+
+    private Models inherited() {
+        return fit == null ? DEFAULTS : Models.of(fit.costs(), fit.disk(), fit.topology());
+    }
+
+    private List<String> ownPaths(ObjectNode fields) {
+        ObjectNode own = fields.deepCopy();
+        removeInherited(own);
+        return List.copyOf(values(own).keySet());
+    }
+
+    private void removeInherited(ObjectNode fields) {
+        values(inherited().toTree()).forEach((path, value) -> {
+            if (value.equals(fields.at(pointer(path))) && assigned.stream().noneMatch(own -> overlap(own, path))) {
+                remove(fields, path);
+            }
+        });
+        for (String group : GROUPS) {
+            if (fields.at(pointer(group)) instanceof ObjectNode rest && rest.isEmpty()) {
+                remove(fields, group);
+            }
+        }
+    }
+
+    private static void fillIn(ObjectNode fields, Models models) {
+        List<String> own = new ArrayList<>(values(fields).keySet());
+        // the delays of clients are meaningless next to other delays between the replicas
+        if (own.contains(MESH + ".delay")
+                || own.stream().anyMatch(path -> overlap(path, TOPOLOGY) && !overlap(path, MESH))) {
+            own.add(TOPOLOGY);
+        }
+        values(models.toTree()).forEach((path, value) -> {
+            if (own.stream().noneMatch(other -> overlap(other, path))) {
+                new FieldAssignment(List.of(path.split("[.]", -1)), value, path).applyTo(fields);
+            }
+        });
+    }
+
+    /** Returns the values that a fit could supply, by path. */
+    private static Map<String, JsonNode> values(JsonNode fields) {
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        for (String path : List.of(COSTS, DISK, fields.path(NETWORK).isObject() ? TOPOLOGY : NETWORK)) {
+            collect(path, fields.at(pointer(path)), values);
+        }
+        return values;
+    }
+
+    private static void collect(String path, JsonNode value, Map<String, JsonNode> values) {
+        if (value.isObject() && GROUPS.contains(path)) {
+            value.properties().forEach(field -> collect(path + "." + field.getKey(), field.getValue(), values));
+        } else if (!value.isMissingNode() && !value.isNull()) {
+            values.put(path, value);
+        }
+    }
+
+    private static void remove(ObjectNode fields, String path) {
+        JsonPointer pointer = pointer(path);
+        ((ObjectNode) fields.at(pointer.head())).remove(pointer.last().getMatchingProperty());
+    }
+
+    private static JsonPointer pointer(String path) {
+        return JsonPointer.compile("/" + path.replace('.', '/'));
+    }
+
+    private static boolean overlap(String one, String other) {
+        return (one + ".").startsWith(other + ".") || other.startsWith(one + ".");
+    }
+}
