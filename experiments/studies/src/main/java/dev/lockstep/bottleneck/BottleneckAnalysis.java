@@ -50,6 +50,7 @@ public final class BottleneckAnalysis implements SweepSink {
     private static final double EVIDENT_GAIN = 0.5;
 
     private static final List<Rule> RULES = List.of(
+            HardwareRules::applying,
             HardwareRules::cpu,
             HardwareRules::networkCard,
             HardwareRules::regionLink,

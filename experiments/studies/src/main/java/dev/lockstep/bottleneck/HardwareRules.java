@@ -1,5 +1,7 @@
 package dev.lockstep.bottleneck;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.BitRate;
@@ -12,6 +14,7 @@ import dev.lockstep.protocol.Tunable.Limit;
 import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +34,7 @@ final class HardwareRules {
             return Optional.empty();
         }
         Utilization use = Utilization.of(observed, NodeUse::cpu, MachineUse::cpu);
-        // a replica runs on one core at a time, so it can be saturated on a machine with idle cores
+        // a thread runs on one core at a time, so it can be saturated on a machine with idle cores
         Utilization replicas = Utilization.ofReplicas(observed, NodeUse::cpu);
         boolean isHigh = use.isHigh() || replicas.isHigh();
         Machines machines = observed.scenario().machines();
@@ -53,6 +56,45 @@ final class HardwareRules {
             proposals.addAll(TunableChanges.down(observed, Limit.WINDOW));
         }
         return Optional.of(new Finding("CPU", isHigh, evidence, proposals));
+    }
+
+    /**
+     * Detects a state machine that limits a protocol with optional worker threads. Without them, the leader applies a batch
+     * before it announces the commit, and followers apply it before they acknowledge the next. The two alternate, so the
+     * cluster saturates when each applies for half of the time.
+     */
+    static Optional<Finding> applying(ObservedRuns observed) {
+        Scenario scenario = observed.scenario();
+        JsonNode option = observed.part("options", "replication", "workerThreads");
+        if (!option.isBoolean()) {
+            return Optional.empty();
+        }
+        boolean mayHaveWorkers = scenario.process() == null;
+        boolean alternates = !(mayHaveWorkers && option.booleanValue()) && scenario.nodes() > scenario.groups();
+        // a read outside the log is applied by only one replica
+        double fraction = observed.mean(run -> Math.min(
+                run.operationsPerSecond()
+                        / scenario.groups()
+                        * scenario.costs().apply().toNanos()
+                        / NANOS_PER_SECOND,
+                Utilization.nodes(run).stream()
+                        .mapToDouble(NodeUse::cpu)
+                        .average()
+                        .orElse(0)));
+        if ((alternates ? 2 : 1) * fraction < Utilization.HIGH) {
+            return Optional.empty();
+        }
+        String evidence =
+                String.format(Locale.ROOT, "replicas applied operations for about %.0f %% of the time", 100 * fraction)
+                        + (alternates
+                                ? "; acknowledgments and heartbeats wait meanwhile, so the leader and its followers take turns"
+                                : "");
+        Proposal remedy = alternates && mayHaveWorkers
+                ? Proposal.change("options.replication.workerThreads=true")
+                : Proposal.whatIf(
+                        "applying twice as fast",
+                        "costs.apply=" + DurationScaling.times(observed.part("costs", "apply"), 0.5));
+        return Optional.of(new Finding("applying", true, evidence, List.of(remedy)));
     }
 
     /** Detects a saturated NIC, usually the leader's. */

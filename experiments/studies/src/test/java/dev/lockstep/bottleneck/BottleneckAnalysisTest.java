@@ -77,6 +77,23 @@ class BottleneckAnalysisTest {
     }
 
     @Test
+    void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
+        Diagnosis diagnosis = diagnose(raft("costs.apply=2ms", "workload.closedLoop.outstanding=10"));
+
+        assertThat(suspects(diagnosis)).contains("applying").doesNotContain("CPU");
+        assertThatTheLimitIs("applying", diagnosis);
+        assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.5);
+    }
+
+    @Test
+    void onlyFasterApplyingRelievesASaturatedApplyThread() {
+        Diagnosis diagnosis = diagnose(raft(
+                "costs.apply=10ms", "workload.closedLoop.outstanding=5", "options.replication.workerThreads=true"));
+
+        assertThat(tried(diagnosis, "applying twice").meanGain()).isGreaterThan(0.8);
+    }
+
+    @Test
     void aSaturatedMachineIsASuspectAlthoughNoneOfItsReplicasIs() {
         Scenario shared = raft(
                 "nodes=24",
