@@ -15,6 +15,8 @@ public record LimitExceeded(Limit limit) implements ProtocolEvent {
         /** {@link GuardOptions#maxQueuedSnapshots}. */
         SNAPSHOT_QUEUE,
         /** A change has waited for an election timeout for a new voter to catch up. */
-        CATCH_UP
+        CATCH_UP,
+        /** {@link GuardOptions#maxApplyBacklog}, on the apply thread. */
+        APPLY_QUEUE
     }
 }

@@ -65,6 +65,7 @@ final class LogApplier {
             context.emit(new WitnessAdvanced(index));
             compaction.onApplied(context, committed, index);
         }
+        QueueLimits.onCommit(context, server, index - lastApplied);
         while (lastApplied < index) {
             apply(context, lastApplied + 1, Math.min(index, lastApplied + maxBatch));
         }

@@ -6,7 +6,7 @@ import dev.lockstep.raft.Role.Leader;
 import java.util.Arrays;
 
 /**
- * Reports when etcd's queues could overflow. Both counts are upper bounds, because they include what is in transit.
+ * Reports when etcd's queues could overflow. The counts are upper bounds, because they include what is in transit.
  *
  * <p>Only forwarded writes can fill the queue to a peer: the in-flight window bounds appends and their responses, and a
  * member has one ReadIndex request at a time.
@@ -20,6 +20,17 @@ final class QueueLimits {
                 && server.options.guards().inEffect(context).maxQueuedMessages() > 0
                 && !(server.role() instanceof Leader)) {
             context.emit(new LimitExceeded(Limit.MESSAGE_QUEUE));
+        }
+    }
+
+    /** Reports a backlog that has built up on the leader. One that arrives in a single step is visible to observers. */
+    static void onCommit(NodeContext context, Server server, long entries) {
+        int limit = server.options.guards().maxApplyBacklog();
+        if (entries <= limit && server.role() instanceof Leader) {
+            long backlog = context.hostServices().applyBacklog();
+            if (backlog <= limit && backlog + entries > limit) {
+                context.emit(new LimitExceeded(Limit.APPLY_QUEUE));
+            }
         }
     }
 

@@ -297,8 +297,9 @@ final class Callback implements NodeContext, StorageHost {
             throw new IllegalArgumentException("times=" + times + " must not be negative (" + work + ")");
         }
         long nanos = nodes.costTable(node).work(work) * times;
-        if (work == CpuWork.APPLY && nanos > 0 && nodes.workers(node) != null) {
-            outgoing.add(node, new Workers.ApplyWork(nanos));
+        Workers workers = nodes.workers(node);
+        if (workers != null && work == CpuWork.APPLY && nanos > 0) {
+            outgoing.add(node, workers.newApplyWork(times));
         } else {
             spend(nanos);
         }
@@ -398,6 +399,12 @@ final class Callback implements NodeContext, StorageHost {
         @Override
         public int runtimeRevision() {
             return runtimeRevision;
+        }
+
+        @Override
+        public long applyBacklog() {
+            Workers workers = nodes.workers(node);
+            return workers == null ? 0 : workers.applyBacklog();
         }
 
         @Override

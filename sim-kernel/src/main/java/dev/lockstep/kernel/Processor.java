@@ -313,7 +313,10 @@ final class Processor {
         delayed.crashed(node, nowNanos);
         sender.disconnect(node);
         releaseChain(nodes.inboxHead(node));
-        nodes.workerThreads(node).forEach(worker -> worker.crash(nowNanos));
+        Workers workers = nodes.workers(node);
+        if (workers != null) {
+            workers.crash(nowNanos);
+        }
         nodes.inboxes.cleared(node, nowNanos);
         releaseChain(nodes.outboxHead(node));
         nodes.setInbox(node, MessageSlab.NIL, MessageSlab.NIL);

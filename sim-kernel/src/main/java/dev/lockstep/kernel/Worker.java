@@ -6,8 +6,11 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of a node that spends CPU time on jobs in FIFO order. It slows down, pauses and crashes with its node, and
+ * A thread of a node that spends CPU time on jobs. It slows down, pauses and crashes with its node, and
  * competes for the cores of a shared machine. Waiting jobs count as entries of the node's inbox.
+ *
+ * <p>Incoming and outgoing jobs each have a FIFO queue, and sending takes precedence. With one queue, a burst of
+ * requests would pass each stage as a whole, and nothing would complete in between.
  */
 final class Worker {
 
@@ -19,11 +22,15 @@ final class Worker {
 
     private record Job(long nanos, int entry, Stage next) {}
 
+    /** The time for sending per unit of time for receiving. It exceeds usual fan-outs, yet starves no request. */
+    private static final int SEND_WEIGHT = 16;
+
     private final int node;
     private final int thread;
     private final NodeTable nodes;
     private final Partition partition;
-    private final Queue<Job> queue = new ArrayDeque<>();
+    private final Queue<Job> incoming = new ArrayDeque<>();
+    private final Queue<Job> outgoing = new ArrayDeque<>();
     private final InboxMeter meter = new InboxMeter();
     private final Runnable onDue = this::finish;
 
@@ -32,6 +39,9 @@ final class Worker {
 
     /** The CPU time of the current job, while it runs. */
     private @Nullable SlowedWork running;
+
+    /** How much more weighted time incoming jobs have had than outgoing ones, while both waited. */
+    private long incomingLeadNanos;
 
     private long cpuNanos;
 
@@ -42,7 +52,7 @@ final class Worker {
         this.partition = partition;
     }
 
-    /** Passes an entry to the next stage after the earlier jobs and the given CPU time. */
+    /** Passes an entry to the next stage after the earlier jobs of its direction and the given CPU time. */
     void submit(long nanos, int entry, Stage next, long nowNanos) {
         if (nanos == 0 && isIdle()) {
             next.accept(entry, nowNanos);
@@ -53,14 +63,14 @@ final class Worker {
             current = job;
             proceed(nowNanos);
         } else {
-            queue.add(job);
+            (partition.slab.from(entry) == node ? outgoing : incoming).add(job);
             meter.enqueued(0, nowNanos);
             nodes.inboxes.enqueued(node, nowNanos);
         }
     }
 
     private boolean isIdle() {
-        return current == null && queue.isEmpty();
+        return current == null && incoming.isEmpty() && outgoing.isEmpty();
     }
 
     private boolean isRunnable() {
@@ -83,7 +93,7 @@ final class Worker {
             return;
         }
         if (current == null) {
-            current = queue.remove();
+            current = takeNext();
             meter.dequeued(0, nowNanos);
             nodes.inboxes.dequeued(node, nowNanos);
         }
@@ -96,6 +106,17 @@ final class Worker {
         if (cores != null) {
             cores.occupy(node, nowNanos, nanos, factor);
         }
+    }
+
+    private Job takeNext() {
+        if (incoming.isEmpty() || outgoing.isEmpty()) {
+            incomingLeadNanos = 0;
+            return (incoming.isEmpty() ? outgoing : incoming).remove();
+        }
+        boolean isIncoming = incomingLeadNanos < 0;
+        Job job = (isIncoming ? incoming : outgoing).remove();
+        incomingLeadNanos += isIncoming ? SEND_WEIGHT * job.nanos : -job.nanos;
+        return job;
     }
 
     /** An event cannot leave the agenda, so this is also called for work that has since moved. */
@@ -135,8 +156,9 @@ final class Worker {
             partition.slab.release(current.entry);
             current = null;
         }
-        queue.forEach(job -> partition.slab.release(job.entry));
-        queue.clear();
+        while (!isIdle()) {
+            partition.slab.release(takeNext().entry);
+        }
         meter.cleared(0, nowNanos);
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.kernel;
 
 import dev.lockstep.host.WorkerPlan;
+import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import java.util.List;
 
@@ -15,7 +16,7 @@ import java.util.List;
 final class Workers {
 
     /** Work for the apply thread. It passes through the outbox, which orders it among the callback's messages. */
-    record ApplyWork(long nanos) implements Message {
+    private record ApplyWork(int operations) implements Message {
         @Override
         public int sizeBytes() {
             return 0;
@@ -23,7 +24,7 @@ final class Workers {
 
         @Override
         public long contentHash() {
-            return nanos;
+            return operations;
         }
     }
 
@@ -37,7 +38,8 @@ final class Workers {
     private final Worker.Stage toInbox;
     private final Worker.Stage toNetwork;
     private final Worker.Stage toTransfer = this::transfer;
-    private final Worker.Stage discard;
+    private final Worker.Stage onApplied = (entry, nowNanos) -> applied(entry);
+    private long applyBacklog;
 
     Workers(int node, WorkerPlan plan, NodeTable nodes, Partition partition) {
         this.plan = plan;
@@ -49,12 +51,26 @@ final class Workers {
         all = List.of(transfer, apply, relay);
         toInbox = partition.processor::acceptOnMainThread;
         toNetwork = partition.processor::transmit;
-        discard = (entry, nowNanos) -> slab.release(entry);
     }
 
     /** Returns the threads from 1 on. Thread 0 is the main thread. */
     List<Worker> all() {
         return all;
+    }
+
+    /** Returns work for the outbox, which counts as a backlog from now on. */
+    Message newApplyWork(int operations) {
+        applyBacklog += operations;
+        return new ApplyWork(operations);
+    }
+
+    long applyBacklog() {
+        return applyBacklog;
+    }
+
+    void crash(long nowNanos) {
+        all.forEach(worker -> worker.crash(nowNanos));
+        applyBacklog = 0;
     }
 
     /** Returns what the main thread pays for sending a message. */
@@ -84,7 +100,7 @@ final class Workers {
     void depart(int entry, long nowNanos) {
         Message message = slab.requireMessage(entry);
         if (message instanceof ApplyWork work) {
-            apply.submit(work.nanos, entry, discard, nowNanos);
+            apply.submit(costs.work(CpuWork.APPLY) * work.operations, entry, onApplied, nowNanos);
             return;
         }
         switch (plan.routeOf(message)) {
@@ -93,6 +109,11 @@ final class Workers {
             case RESULT -> apply.submit(0, entry, toTransfer, nowNanos);
             case RELAYED -> relay.submit(costs.send(slab.sizeBytes(entry)), entry, toNetwork, nowNanos);
         }
+    }
+
+    private void applied(int entry) {
+        applyBacklog -= ((ApplyWork) slab.requireMessage(entry)).operations;
+        slab.release(entry);
     }
 
     private void transfer(int entry, long nowNanos) {

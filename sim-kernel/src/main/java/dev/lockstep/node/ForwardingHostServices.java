@@ -60,6 +60,11 @@ public abstract class ForwardingHostServices implements HostServices {
     }
 
     @Override
+    public long applyBacklog() {
+        return delegate().applyBacklog();
+    }
+
+    @Override
     public boolean hasFlowControl() {
         return delegate().hasFlowControl();
     }

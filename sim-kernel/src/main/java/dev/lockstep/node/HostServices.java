@@ -64,6 +64,11 @@ public interface HostServices {
         return true;
     }
 
+    /** Returns the number of operations that this node's apply thread has yet to finish, or 0 if it has none. */
+    default long applyBacklog() {
+        return 0;
+    }
+
     /** Returns 64 random bits that are the same for every call and incarnation of this node; empty outside a simulation. */
     default OptionalLong randomKey(Purpose purpose) {
         return OptionalLong.empty();

@@ -77,7 +77,8 @@ public final class LimitsMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.putIf(limits.maxRequestBytes() > 0, "oversizedWrites", oversized);
         report.putIf(limits.quotaBytes() > 0, "writesOverQuota", overQuota);
-        report.putIf(limits.maxApplyBacklog() > 0, "applyBacklogs", backlogs);
+        report.putIf(
+                limits.maxApplyBacklog() > 0, "applyBacklogs", backlogs + exceeded.getOrDefault(Limit.APPLY_QUEUE, 0L));
         report.putIf(limits.maxQueuedMessages() > 0, "messageBacklogs", exceeded.getOrDefault(Limit.MESSAGE_QUEUE, 0L));
         report.putIf(
                 limits.maxQueuedSnapshots() > 0, "snapshotBacklogs", exceeded.getOrDefault(Limit.SNAPSHOT_QUEUE, 0L));

@@ -13,6 +13,8 @@ import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.host.ServiceTimes;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.kernel.SimulationHooks;
 import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.measure.WindowRecorder;
@@ -23,6 +25,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.scenario.Machines;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +45,10 @@ final class WindowMeter implements Observer {
     private final Cluster cluster;
     private final GroupIds ids;
     private final WindowRecorder operations = new WindowRecorder();
-    private final BusyTime cpu;
+
+    /** The cores of each machine or, if a replica has its own machine and several threads, each of those. */
+    private final List<BusyTime> cpu = new ArrayList<>();
+
     private final BusyTime disk;
     private final boolean showsConditions;
     private final ServiceTimes[] serviceTotals;
@@ -56,7 +62,7 @@ final class WindowMeter implements Observer {
         this.cluster = components.cluster();
         this.ids = GroupIds.of(components.scenario().groups(), cluster);
         Machines machines = components.scenario().machines();
-        this.cpu = new BusyTime(machines == null ? 1 : machines.cores());
+        cpu.add(new BusyTime(machines == null ? 1 : machines.cores()));
         this.disk = new BusyTime(1);
         this.serviceTotals = new ServiceTimes[cluster.machines()];
         Arrays.fill(serviceTotals, ServiceTimes.NONE);
@@ -94,11 +100,26 @@ final class WindowMeter implements Observer {
         OptionalDouble successRatio = operations.successRatio(host.nowNanos(), deadline.toNanos());
         OperationWindow ended = operations.close(host.nowNanos());
         long nanos = ended.endNanos() - ended.startNanos();
-        cpu.close(host::cpuNanos, nanos);
+        closeCpu(host, nanos);
         disk.close(host::diskNanos, nanos);
         Window window = new View(host, ended, successRatio, invokedByGroup, closeServiceTimes(host));
         invokedByGroup = new long[ids.groups()];
         return window;
+    }
+
+    private void closeCpu(Host host, long nanos) {
+        if (components.scenario().machines() != null || !(host instanceof Simulation simulation)) {
+            cpu.get(0).close(host::cpuNanos, nanos);
+            return;
+        }
+        SimulationHooks hooks = simulation.hooks();
+        while (cpu.size() < hooks.threads(0)) {
+            cpu.add(new BusyTime(1));
+        }
+        for (int i = 0; i < cpu.size(); i++) {
+            int thread = i;
+            cpu.get(thread).close(replica -> hooks.threadCpuNanos(replica, thread, host.cpuNanos(replica)), nanos);
+        }
     }
 
     /** Returns the service times of each machine since the last call. */
@@ -289,7 +310,9 @@ final class WindowMeter implements Observer {
 
         @Override
         public OptionalDouble cpuUtilization(int machine) {
-            return cpu.of(machine);
+            return cpu.stream()
+                    .flatMapToDouble(busy -> busy.of(machine).stream())
+                    .max();
         }
 
         @Override
