@@ -76,6 +76,7 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("memory", diagnosis);
     }
 
+    @Tag("ci")
     @Test
     void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
         Diagnosis diagnosis = diagnose(raft("costs.apply=2ms", "workload.closedLoop.outstanding=10"));
@@ -85,6 +86,7 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.5);
     }
 
+    @Tag("ci")
     @Test
     void onlyFasterApplyingRelievesASaturatedApplyThread() {
         Diagnosis diagnosis = diagnose(raft(
