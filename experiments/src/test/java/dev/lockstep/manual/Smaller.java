@@ -84,8 +84,12 @@ final class Smaller {
                     "predict", "$", " --set workload.openLoop.start=0s --set clients=4 --duration 300ms --warm-up 0s"));
 
     /** Beginnings of command lines that are parsed and not run: they take long, end with Ctrl-C only, or name what a reader brings along. */
-    private static final List<String> PARSED =
-            List.of("run yours.yaml", "run gossip-demers", "serve", "real raft-on-threads --duration 60s");
+    private static final List<String> PARSED = List.of(
+            "calibrate etcd-3.5 --measurements results.txt",
+            "run yours.yaml",
+            "run gossip-demers",
+            "serve",
+            "real raft-on-threads --duration 60s");
 
     private Smaller() {}
 

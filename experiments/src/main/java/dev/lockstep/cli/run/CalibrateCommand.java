@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.calibration.CalibrationFailedException;
 import dev.lockstep.calibration.Calibrator;
+import dev.lockstep.calibration.fit.CostFitter;
+import dev.lockstep.calibration.fit.FitResult;
+import dev.lockstep.calibration.input.Measurements;
+import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
@@ -12,21 +16,29 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.preset.Presets;
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.report.CalibrationReport;
+import dev.lockstep.report.FitReport;
+import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MeasuredParts;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.LockstepVersion;
-import java.io.PrintStream;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,23 +49,46 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code lockstep calibrate}. */
 @Command(
         name = "calibrate",
-        description = "Measure the cost of each message type, byte, authenticator and fsync on this machine,"
-                + " and write a cost model that scenarios can reference by name.%n",
+        description = "Fit a cost model to the benchmark results of a real cluster, or measure the costs of a protocol"
+                + " on this machine. Scenarios reference the model by name.%n",
         footer = {
             "",
-            "Takes about a minute and requires an idle machine. Each load is also simulated with",
-            "checks: if one fails, no model is written and the exit code is 1."
+            "Examples:",
+            "  lockstep calibrate etcd-3.5      (prints the benchmarks to run)",
+            "  lockstep calibrate etcd-3.5 --measurements results.txt --members 3",
+            "  lockstep calibrate pbft          (requires an idle machine)",
+            "",
+            "Takes up to about a minute. Each load is also simulated with checks: if one fails, no",
+            "model is written and the exit code is 1."
         })
 public final class CalibrateCommand extends Subcommand {
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from 'lockstep list protocols'.")
-    private String protocol = "";
+    private static final String ETCD = "etcd";
+
+    @Parameters(
+            paramLabel = "SYSTEM",
+            description = "A name from 'lockstep list protocols', a preset such as etcd-3.5, or a scenario.")
+    private String system = "";
+
+    @Option(
+            names = "--measurements",
+            paramLabel = "FILE",
+            arity = "1..*",
+            description =
+                    "Benchmark results to fit: a CSV table, or the output of etcd's benchmark, YCSB, fio and ping.")
+    private List<Path> measurements = new ArrayList<>();
+
+    @Option(
+            names = "--members",
+            paramLabel = "N",
+            description = "The cluster size of the results that do not state one.")
+    private @Nullable Integer members;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description = "Write the model to costs/NAME.yaml, or to NAME if it ends in .yaml. Default: the"
-                    + " protocol name.")
+                    + " name of the preset or protocol.")
     private @Nullable String name;
 
     @Option(
@@ -80,29 +115,15 @@ public final class CalibrateCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        Scenario base = ScenarioTree.of(JsonNodeFactory.instance.objectNode().put("protocol", protocol))
-                .with(changes.assignments())
-                .bind();
-        String model = name == null ? base.protocol() : name;
-        Path file = Path.of(MeasuredParts.file(model));
-        OptionValues.requireWritable(file);
-        if (!Files.isDirectory(storage)) {
-            throw new InvalidInputException("--storage " + storage + " must be a directory");
-        }
-        Calibrator calibrator = new Calibrator(
-                base,
-                () -> new Machinery(Threads.perReplica(), transport.create(session.err()), null, null),
-                stageTime(),
-                step -> session.err().println("calibrating: " + step));
-        session.onInterrupt(calibrator::stop);
-        int exitCode = calibrate(calibrator, model, file);
-        return session.isInterrupted() ? ExitCode.INTERRUPTED : exitCode;
-    }
-
-    private int calibrate(Calibrator calibrator, String model, Path file) {
-        Calibration calibration;
         try {
-            calibration = calibrator.execute(storage);
+            if (!measurements.isEmpty()) {
+                fit();
+            } else if (isOneOf(Presets.names()) || (!isProtocol() && isScenario())) {
+                printBenchmarks();
+            } else {
+                measureThisMachine();
+            }
+            return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
         } catch (CancellationException e) {
             session.err().println("interrupted: nothing was written");
             return ExitCode.INTERRUPTED;
@@ -111,6 +132,94 @@ public final class CalibrateCommand extends Subcommand {
             session.messages().println("A CHECK FAILED, so no model was written");
             session.printReplay(e.capsule().write(Path.of("")));
             return ExitCode.ofFailure(List.of(e.capsule().violation()), session);
+        }
+    }
+
+    private boolean isOneOf(List<String> names) {
+        return names.stream().anyMatch(known -> Suggestions.isSameName(known, system));
+    }
+
+    private boolean isProtocol() {
+        return isOneOf(Protocols.all().stream().map(Protocol::name).toList());
+    }
+
+    private boolean isScenario() {
+        return system.matches(".*\\.(ya?ml|json)")
+                || new File(system).isFile()
+                || Catalog.named(system).isPresent();
+    }
+
+    private Scenario base() {
+        if (!isProtocol() && !isOneOf(Presets.names()) && isScenario()) {
+            return changes.changed(system);
+        }
+        // an unknown version gets the advice of the presets
+        boolean isPreset = !isProtocol() && (isOneOf(Presets.names()) || system.startsWith(ETCD));
+        return ScenarioTree.of(
+                        JsonNodeFactory.instance.objectNode().put(isPreset ? Presets.PRESET : "protocol", system))
+                .with(changes.assignments())
+                .bind();
+    }
+
+    private void printBenchmarks() {
+        if (!CostFitter.systemOf(base()).startsWith(ETCD)) {
+            throw new InvalidInputException("--measurements is missing, must name the benchmark results for " + system
+                    + "; to measure this machine, name a protocol");
+        }
+        List<String> commands = FitReport.essentialCommands();
+        session.print(() -> Map.of("commands", commands), out -> {
+            out.println(
+                    "Run etcd's benchmark tool on a test cluster, with all client URLs in ENDPOINTS. It writes about 300 MB.\n");
+            commands.forEach(command -> out.println("  " + command));
+            out.println(
+                    "\nSave each command with its output in a file. Add a ping between members if they are far apart. Then:\n");
+            out.println("  "
+                    + CommandLines.mention("calibrate " + system + " --measurements FILE --members "
+                            + (members == null ? "N" : members)));
+        });
+    }
+
+    private void fit() {
+        for (String option : List.of("--stage", "--storage", "--transport")) {
+            if (session.command().commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new InvalidInputException(
+                        option + " must not be set with --measurements: it applies to measuring this machine");
+            }
+        }
+        Scenario base = base();
+        String model = name == null ? CostFitter.systemOf(base) : name;
+        Path file = writableFile(model);
+        Measurements measured = Measurements.read(measurements, members);
+        session.runs(base);
+        base.presetWarnings().forEach(session::warn);
+        FitResult result = session.watchingInterrupt(
+                () -> CostFitter.fit(base, measured, this::printStep, session::isInterrupted));
+        session.print(() -> result, out -> out.println(FitReport.of(result)));
+        result.write(file);
+        printModel(model, file);
+    }
+
+    private void measureThisMachine() {
+        if (members != null) {
+            throw new InvalidInputException("--members " + members + " must be set only with --measurements");
+        }
+        Scenario base = base();
+        String model = name == null ? base.protocol() : name;
+        Path file = writableFile(model);
+        if (!Files.isDirectory(storage)) {
+            throw new InvalidInputException("--storage " + storage + " must be a directory");
+        }
+        Calibrator calibrator = new Calibrator(
+                base,
+                () -> new Machinery(Threads.perReplica(), transport.create(session.err()), null, null),
+                stageTime(),
+                this::printStep);
+        session.onInterrupt(calibrator::stop);
+        printStep("this machine; to fit a real cluster, add --measurements (see '"
+                + CommandLines.mention("calibrate etcd-3.5") + "')");
+        Calibration calibration;
+        try {
+            calibration = calibrator.execute(storage);
         } catch (RunFailedException e) {
             throw RealSession.explained(e);
         }
@@ -118,13 +227,25 @@ public final class CalibrateCommand extends Subcommand {
         AtomicFiles.write(
                 file,
                 LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(calibration, LockstepVersion.current())));
-        PrintStream messages = session.messages();
-        messages.println("model        " + file + "; use it in a scenario with 'costs: " + model + "'");
+        printModel(model, file);
         if (calibration.isDisturbed()) {
-            messages.println("Other processes competed for the CPU. Calibrate again when the machine is idle.");
+            session.messages()
+                    .println("Other processes competed for the CPU. Calibrate again when the machine is idle.");
         }
+    }
 
-        return ExitCode.HELD;
+    private static Path writableFile(String model) {
+        Path file = Path.of(MeasuredParts.file(model));
+        OptionValues.requireWritable(file);
+        return file;
+    }
+
+    private void printStep(String step) {
+        session.err().println("calibrating: " + step);
+    }
+
+    private void printModel(String model, Path file) {
+        session.messages().println("model        " + file + "; use it in a scenario with 'costs: " + model + "'");
     }
 
     private Duration stageTime() {

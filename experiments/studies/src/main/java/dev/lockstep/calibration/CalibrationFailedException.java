@@ -14,7 +14,7 @@ public final class CalibrationFailedException extends RuntimeException {
 
     private final transient Capsule capsule;
 
-    CalibrationFailedException(Capsule capsule) {
+    public CalibrationFailedException(Capsule capsule) {
         super(capsule.violation().text());
         this.capsule = capsule;
     }

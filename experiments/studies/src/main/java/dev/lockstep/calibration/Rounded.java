@@ -1,6 +1,7 @@
 package dev.lockstep.calibration;
 
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.node.Internal;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -8,7 +9,8 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /** Rounds measurements to three significant digits. */
-final class Rounded {
+@Internal
+public final class Rounded {
 
     private static final MathContext DIGITS = new MathContext(3);
     private static final List<Double> PROBABILITIES =
@@ -16,11 +18,11 @@ final class Rounded {
 
     private Rounded() {}
 
-    static double number(double value) {
+    public static double number(double value) {
         return BigDecimal.valueOf(value).round(DIGITS).doubleValue();
     }
 
-    static Duration duration(double nanos) {
+    public static Duration duration(double nanos) {
         return Duration.ofNanos(Math.round(number(nanos)));
     }
 
