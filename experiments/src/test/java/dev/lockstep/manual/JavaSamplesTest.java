@@ -2,6 +2,7 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.experiment.CostFit;
 import dev.lockstep.scenario.Scenario;
 import java.io.File;
 import java.io.IOException;
@@ -100,7 +101,14 @@ class JavaSamplesTest {
         Files.writeString(
                 directory.resolve("cluster.yaml"), blocks(page, "yaml").get(0));
 
-        assertThat(run(inMain(blocks(page, "java").get(0)))).containsPattern("five nodes sustain 2\\d{3}\\.");
+        Path points = Files.writeString(
+                directory.resolve("points.csv"), blocks(page, "csv").get(0));
+        CostFit.of(Scenario.fromYaml("preset: etcd-3.5"), points)
+                .write(Files.createDirectory(directory.resolve("costs")).resolve("staging.yaml"));
+
+        assertThat(run(inMain(blocks(page, "java").get(0))))
+                .contains("range over fits")
+                .containsPattern("best: five nodes sustain 1\\d{3}\\.");
     }
 
     @Test
