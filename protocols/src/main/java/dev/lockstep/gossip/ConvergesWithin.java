@@ -6,6 +6,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.Synchrony;
@@ -19,8 +20,17 @@ import java.util.List;
  */
 public final class ConvergesWithin implements Invariant {
 
+    /** Detects the steps of a correct protocol that undo progress. A finite number may follow each disturbance. */
+    @Internal
+    @FunctionalInterface
+    public interface Setbacks {
+        /** Returns whether the event restarts the time allowed for convergence. */
+        boolean observe(long timeNanos, int node, ProtocolEvent event);
+    }
+
     private final String name;
     private final Agreement agreement;
+    private final Setbacks setbacks;
     private final long boundNanos;
     private long lastDisturbanceNanos;
     private long endNanos = -1;
@@ -35,8 +45,15 @@ public final class ConvergesWithin implements Invariant {
      * @param bound the time allowed for convergence
      */
     public ConvergesWithin(String name, Agreement agreement, Synchrony synchrony, Duration bound) {
+        this(name, agreement, (timeNanos, node, event) -> false, synchrony, bound);
+    }
+
+    /** Creates a check whose bound also restarts at each setback. */
+    @Internal
+    public ConvergesWithin(String name, Agreement agreement, Setbacks setbacks, Synchrony synchrony, Duration bound) {
         this.name = name;
         this.agreement = agreement;
+        this.setbacks = setbacks;
         this.boundNanos = bound.toNanos();
         this.lastDisturbanceNanos = synchrony.since().toNanos();
     }
@@ -62,6 +79,9 @@ public final class ConvergesWithin implements Invariant {
         if (agreement.observe(node, event) || event instanceof AdministrationEvent.Requested) {
             lastDisturbanceNanos = Math.max(lastDisturbanceNanos, timeNanos);
             isCounted = false;
+        }
+        if (setbacks.observe(timeNanos, node, event)) {
+            lastDisturbanceNanos = Math.max(lastDisturbanceNanos, timeNanos);
         }
     }
 

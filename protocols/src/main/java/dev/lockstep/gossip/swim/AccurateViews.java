@@ -169,6 +169,14 @@ final class AccurateViews implements Agreement {
                                         && absentPeers(peer).get(node)));
     }
 
+    /** Returns whether a member's view contains at least one peer, and only live ones. */
+    boolean hasOnlyLivePeers(int node) {
+        BitSet peers = (BitSet) absentPeers(node).clone();
+        peers.flip(0, replicas);
+        peers.clear(node);
+        return !peers.isEmpty() && !peers.intersects(absent);
+    }
+
     private BitSet absentPeers(int node) {
         return differing.get(node) ? absentTo[node] : initialView();
     }

@@ -26,9 +26,9 @@ import java.time.Duration;
  * learns of this and refutes it. The remaining correct suspicions expire after F S. Disseminating the last update takes
  * L periods, or a multiple of that if updates for all members do not fit in one message.
  *
- * <p>An update misses a member with probability {@code n^-(2 lambda - 2)} (SWIM, §4.1). A member that missed it learns
- * it from a later probe, so the bound can be exceeded only by two members that consider each other dead while no third
- * member considers either dead.
+ * <p>An update misses a member with probability {@code n^-(2 lambda - 2)} (SWIM, §4.1). A member that missed it can
+ * later adopt the outdated update from a peer, and the bound then applies again from that time. Otherwise it can be
+ * exceeded only by two members that consider each other dead while no third member considers either dead.
  */
 public final class ConvergenceBound {
 

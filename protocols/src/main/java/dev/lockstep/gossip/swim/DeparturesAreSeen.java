@@ -10,6 +10,9 @@ import dev.lockstep.protocol.Synchrony;
  * Checks that a graceful leave is recorded as such, provided that views are accurate, no message is lost and the
  * membership is otherwise stable. This is guaranteed only for the first member notified: dissemination may miss other
  * members, which then declare the leaver dead.
+ *
+ * <p>An earlier fault can still change the leaver's view, as when its suspicion of its last peer expires. The guarantee
+ * ends if the announcement then has no receiver, or may go to a member that is down.
  */
 final class DeparturesAreSeen implements Invariant {
     private static final int NO_MEMBER = -1;
@@ -64,6 +67,8 @@ final class DeparturesAreSeen implements Invariant {
         if (event instanceof SwimEvent.BeliefChanged changed) {
             if (changed.member() == leaver && changed.now() == Status.LEFT) {
                 departures++;
+                await(NO_MEMBER);
+            } else if (node == leaver && !views.hasOnlyLivePeers(leaver)) {
                 await(NO_MEMBER);
             }
         } else if (event instanceof SwimEvent.Refuted refuted) {

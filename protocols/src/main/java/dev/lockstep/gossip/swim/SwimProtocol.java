@@ -142,6 +142,7 @@ public final class SwimProtocol
                 new ConvergesWithin(
                         "views-converge",
                         new AccurateViews(options, cluster),
+                        new OutdatedUpdates(options, cluster, synchrony),
                         synchrony,
                         convergenceBound(options, cluster, synchrony)),
                 DeathsPropagate.of(options, cluster, synchrony)));
@@ -155,7 +156,11 @@ public final class SwimProtocol
         long suspicionNanos =
                 (long) (options.suspicionNanos(replicas) * options.lifeguard().factor(replicas));
         checks.add(new ConvergesWithin(
-                "suspicions-end", new NoSuspects(cluster), synchrony, bound.plusNanos(suspicionNanos)));
+                "suspicions-end",
+                new NoSuspects(cluster),
+                new OutdatedUpdates(options, cluster, synchrony),
+                synchrony,
+                bound.plusNanos(suspicionNanos)));
         // the announcement shares the leaver's own pings with an update about every other member
         long pings = options.transmissions(replicas) * (1 + (replicas - 1L) / options.piggybackLimit());
         checks.add(new ConvergesWithin(

@@ -96,6 +96,16 @@ class AccuracyChecksTest {
     }
 
     @Test
+    void aDepartureIsOwedWhileTheLeaverHasAPeer() {
+        Invariant alone = departedAfterDeclaringDead(4);
+        alone.finish(60 * SECOND);
+        assertThat(alone.examined().isAwaiting()).isFalse();
+
+        assertThatThrownBy(() -> departedAfterDeclaringDead(3).finish(60 * SECOND))
+                .hasMessageContaining("member 4 left while no message");
+    }
+
+    @Test
     void aSuspicionIsOpenUntilItEndsOrItsHolderCrashes() {
         NoSuspects suspects = new NoSuspects(CLUSTER);
         suspects.observe(0, new Joined(0));
@@ -126,6 +136,16 @@ class AccuracyChecksTest {
         check.observe(SECOND, 3, new SwimEvent.Departed());
 
         assertThatThrownBy(() -> check.finish(16 * SECOND)).hasMessageContaining("members {4} are still leaving");
+    }
+
+    private static Invariant departedAfterDeclaringDead(int peers) {
+        Invariant check = started(new DeparturesAreSeen(OPTIONS, CLUSTER, SYNCHRONY));
+        check.observe(30 * SECOND, 4, new MemberEvent.Leaving(0));
+        for (int peer = 0; peer < peers; peer++) {
+            check.observe(31 * SECOND, 4, new BeliefChanged(peer, Status.SUSPECT, Status.DEAD, 0, true));
+        }
+        check.observe(31 * SECOND, 4, new SwimEvent.Departed());
+        return check;
     }
 
     private static Invariant started(Invariant check) {
