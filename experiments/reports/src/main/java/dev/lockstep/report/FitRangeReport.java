@@ -14,8 +14,8 @@ import dev.lockstep.sweep.FitRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The ranges over equally good fits and their limits, as text, JSON and part of a page. It is empty without fitted costs. */
@@ -74,7 +74,12 @@ final class FitRangeReport {
         json.put(
                 "files",
                 fits.stream()
-                        .map(fit -> new Quality(fit.fittedFor(), fit.leaveOneOutError(), fit.nextMeasurement()))
+                        .map(fit -> new Quality(
+                                fit.fittedFor(),
+                                fit.leaveOneOutError(),
+                                fit.worstLeaveOneOutError(),
+                                fit.nextMeasurement(),
+                                Objects.requireNonNullElse(fit.warnings(), List.of())))
                         .toList());
         json.put(
                 "notes",
@@ -85,7 +90,9 @@ final class FitRangeReport {
     private record Quality(
             String fittedFor,
             @Nullable Double leaveOneOutError,
-            @Nullable String nextMeasurement) {}
+            @Nullable Double worstLeaveOneOutError,
+            @Nullable String nextMeasurement,
+            List<String> warnings) {}
 
     private static Map<String, Object> toJson(FitRange range) {
         Map<String, Object> json = new LinkedHashMap<>();
@@ -137,21 +144,22 @@ final class FitRangeReport {
                                 + " only what the measured points leave open, not the model's error"));
         for (FittedCosts fit : fits) {
             String which = fits.size() == 1 ? "" : "cost file " + (fits.indexOf(fit) + 1) + ": ";
-            Double error = fit.leaveOneOutError();
-            facts.add(new Fact(
-                    "fit error",
-                    which
-                            + (error == null
-                                    ? "unknown: the file has no leave-one-out error"
-                                    : String.format(
-                                            Locale.ROOT,
-                                            "a factor of %.2f in throughput (leave-one-out median)",
-                                            error))));
+            facts.add(new Fact("fit error", which + error(fit)));
             if (fit.nextMeasurement() != null) {
                 facts.add(new Fact("to narrow", which + "measure " + fit.nextMeasurement()));
             }
         }
         facts.add(new Fact("percentiles", "not fitted: do not rely on them, or on a threshold on one"));
         return facts;
+    }
+
+    private static String error(FittedCosts fit) {
+        Double median = fit.leaveOneOutError();
+        Double worst = fit.worstLeaveOneOutError();
+        if (median == null) {
+            return "unknown: the file has no leave-one-out error";
+        }
+        return "a factor of " + ReportNumbers.hundredths(median) + " in throughput (leave-one-out median)"
+                + (worst == null ? "" : ", at worst " + ReportNumbers.hundredths(worst));
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.preset.Presets;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,12 +133,12 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
         return scenario.toBuilder().models(Models.bind(fields), with(COSTS)).build();
     }
 
-    /** Returns how a scenario departs from the system that was fitted. */
+    /** Returns the warnings of the fit, and how a scenario departs from the system that was fitted. */
     List<String> notes(Scenario scenario) {
         if (fit == null) {
             return List.of();
         }
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(Objects.requireNonNullElse(fit.warnings(), List.of()));
         JsonNode source = scenario.unset().source();
         String system = source == null
                 ? scenario.protocol()
@@ -148,7 +150,21 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
         if (!own.isEmpty()) {
             notes.add("the scenario overrides every fit in " + String.join(", ", own));
         }
+        if (own.contains(MESH + ".delay")) {
+            notes.add(
+                    "rtt or network.topology replaces the fitted delays of members and clients, which include their overhead; omit it to predict the measured network");
+        }
+        if (!Objects.equals(fit.bandwidth(), scenario.network().bandwidth())) {
+            notes.add(bandwidthNote(fit.bandwidth()));
+        }
         return notes;
+    }
+
+    private static String bandwidthNote(@Nullable Bandwidth fitted) {
+        return fitted == null
+                ? "the costs were fitted without network.bandwidth and already include transmission, which now counts twice"
+                : "the costs were fitted with another bandwidth; to predict the measured network, set network.bandwidth="
+                        + LockstepMapper.json().toTree(fitted);
     }
 
     private Models inherited() {

@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.host.CostModel;
+import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import java.util.LinkedHashMap;
@@ -18,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param costs the CPU costs of the best fit
  * @param disk the disk of the best fit
  * @param topology the network delays of the best fit
+ * @param bandwidth the bandwidth that all fits assumed; null for unlimited
  * @param alternatives the other fits that match the measurements equally well
  * @param leaveOneOutError the median factor, at least 1, by which a fit to the other points misses the throughput of a
  *     point; null if it is unknown
+ * @param worstLeaveOneOutError the largest such factor; null if it is unknown
  * @param nextMeasurement the measurement that would narrow the range most, as a noun phrase; null if there is none
+ * @param warnings the reasons to doubt the model, which become notes of each scenario that uses it; null if there are none
  */
 @Internal
 public record FittedCosts(
@@ -29,15 +33,19 @@ public record FittedCosts(
         CostModel costs,
         Disk disk,
         Topology topology,
+        @Nullable Bandwidth bandwidth,
         List<Alternative> alternatives,
         @Nullable Double leaveOneOutError,
-        @Nullable String nextMeasurement) {
+        @Nullable Double worstLeaveOneOutError,
+        @Nullable String nextMeasurement,
+        @Nullable List<String> warnings) {
 
     /** The label of the best fit in results. */
     public static final String BEST = "best";
 
     public FittedCosts {
         alternatives = List.copyOf(alternatives);
+        warnings = warnings == null || warnings.isEmpty() ? null : List.copyOf(warnings);
         if (alternatives.stream()
                         .map(Alternative::label)
                         .filter(label -> !label.equals(BEST))
@@ -48,8 +56,13 @@ public record FittedCosts(
                     + alternatives.stream().map(Alternative::label).toList()
                     + " must have different labels, other than " + BEST);
         }
-        if (leaveOneOutError != null && !(leaveOneOutError >= 1)) {
-            throw new IllegalArgumentException("leaveOneOutError=" + leaveOneOutError + " must be at least 1");
+        requireFactor("leaveOneOutError", leaveOneOutError);
+        requireFactor("worstLeaveOneOutError", worstLeaveOneOutError);
+    }
+
+    private static void requireFactor(String name, @Nullable Double error) {
+        if (error != null && !(error >= 1)) {
+            throw new IllegalArgumentException(name + "=" + error + " must be at least 1");
         }
     }
 

@@ -27,6 +27,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,16 @@ class FittedCostsTest {
 
     private void writeCosts(FittedCosts.Alternative... others) throws IOException {
         FittedCosts fit = new FittedCosts(
-                "echo", BEST.costs(), BEST.disk(), BEST.topology(), List.of(others), 1.3, "many writers");
+                "echo",
+                BEST.costs(),
+                BEST.disk(),
+                BEST.topology(),
+                null,
+                List.of(others),
+                1.3,
+                2.5,
+                "many writers",
+                null);
         costs = Files.writeString(
                         directory.resolve("fit.yaml"),
                         LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(fit, "1")))
@@ -131,6 +141,8 @@ class FittedCostsTest {
                 assertThat(FittedCosts.alternativesOf(scenario).get("slow").network())
                         .isEqualTo(expected);
                 assertThat(scenario.notes()).contains("the costs were fitted for echo, and may not apply to etcd-3.5");
+                assertThat(scenario.notes().toString().contains("replaces the fitted delays"))
+                        .isEqualTo(change.startsWith("rtt"));
             }
         }
     }
@@ -143,6 +155,35 @@ class FittedCostsTest {
             assertThat(scenario).isEqualTo(Scenario.fromYaml("{protocol: echo, costs: {apply: 7us}}"));
             assertThat(FittedCosts.of(scenario)).isEmpty();
         }
+    }
+
+    @Test
+    void anotherBandwidthThanTheFittedOneIsNoted() throws IOException {
+        ScenarioTree tree = ScenarioTree.parse("protocol: echo\ncosts: " + costs);
+        assertThat(tree.with(List.of("network.bandwidth.rate=10Mbps")).bind().notes())
+                .singleElement()
+                .asString()
+                .contains("counts twice");
+
+        Files.writeString(Path.of(costs), "\nbandwidth: {rate: 10Mbps}", StandardOpenOption.APPEND);
+        String note = Scenario.fromFile(file).notes().get(0);
+        assertThat(note).contains("10Mbps");
+        String advice = note.substring(note.indexOf("network.bandwidth="));
+        assertThat(tree.with(List.of(advice)).bind().notes()).isEmpty();
+    }
+
+    @Tag("ci")
+    @Test
+    void resultsRepeatTheWarningsAndTheWorstError() throws IOException {
+        Files.writeString(Path.of(costs), "\nwarnings: [POOR FIT]", StandardOpenOption.APPEND);
+
+        assertThat(run(0, "run", file, "--summary")).contains("POOR FIT");
+        assertThat(List.of(
+                        run(0, "sweep", file, "--seeds=1", "--summary"),
+                        run(0, "saturate", file, "--seeds=1", "--most=50", "--summary"),
+                        experiment().run().toString(),
+                        experiment().capacity(0.5, 50).toString()))
+                .allSatisfy(text -> assertThat(text).contains("POOR FIT", "at worst 2.50"));
     }
 
     @Test

@@ -96,21 +96,23 @@ public final class CostFitter {
         List<Fit> fits = equallyGood(search.from(first, Assumption.CENTRAL));
         Fit best = fits.get(0);
         steps.accept("estimating the errors");
-        List<String> warnings = new ArrayList<>(input.warnings);
         boolean isVerified = cheap.equals(input.fitted) && best.parameters().equals(first.parameters());
-        warnings.addAll(isVerified ? problems : verify(input.fitted, best));
-        fits.subList(1, fits.size()).removeIf(fit -> !passesChecks(fit, best, warnings));
+        List<String> doubts = new ArrayList<>(isVerified ? problems : verify(input.fitted, best));
         if (!saturatesCpu(best)) {
-            warnings.add(
+            doubts.add(
                     "no point shows the limit of the CPU, so capacity is a guess and may be outside the range; measure with more clients");
         }
+        List<String> warnings = new ArrayList<>(input.warnings);
+        warnings.addAll(doubts);
+        fits.subList(1, fits.size()).removeIf(fit -> !passesChecks(fit, best, warnings));
         List<Point> fitted =
                 input.fitted.stream().map(point -> compare(point, fits)).toList();
         List<Unmeasured> unmeasured = unmeasured(fits);
+        FittedCosts model = model(fits, fitted, unmeasured, doubts);
         // last, so that held-out points cannot affect the model
         warnings.addAll(verify(input.heldOut, best));
         return new FitResult(
-                model(fits, fitted, unmeasured),
+                model,
                 fitted.stream().anyMatch(point -> point.error() > FitResult.POOR_ERROR),
                 scenarios.fitted().stream()
                         .map(parameter -> rangeOf(parameter, fits))
@@ -251,7 +253,7 @@ public final class CostFitter {
         return byLoad.isEmpty() ? null : String.join(" or ", byLoad.values());
     }
 
-    private FittedCosts model(List<Fit> fits, List<Point> fitted, List<Unmeasured> unmeasured) {
+    private FittedCosts model(List<Fit> fits, List<Point> fitted, List<Unmeasured> unmeasured, List<String> doubts) {
         Map<String, FittedCosts.Alternative> alternatives = new LinkedHashMap<>();
         for (Fit fit : fits.subList(1, fits.size())) {
             String difference = differences(fit, fits.get(0)).get(0);
@@ -274,9 +276,24 @@ public final class CostFitter {
                 scenarios.costs(best),
                 scenarios.disk(best),
                 scenarios.topology(best),
+                base.network().bandwidth(),
                 List.copyOf(alternatives.values()),
                 Rounded.number(StatUtils.percentile(errors, 50)),
-                nextMeasurement(unmeasured));
+                Rounded.number(StatUtils.max(errors)),
+                nextMeasurement(unmeasured),
+                storedWarnings(fitted, doubts));
+    }
+
+    private static List<String> storedWarnings(List<Point> fitted, List<String> doubts) {
+        List<String> warnings = new ArrayList<>();
+        Point worst = Collections.max(fitted, Comparator.comparingDouble(Point::error));
+        if (worst.error() > FitResult.POOR_ERROR) {
+            warnings.add("POOR FIT: the costs miss the measured throughput of "
+                    + worst.benchmark().description() + " by a factor of " + Rounded.number(worst.error())
+                    + "; results may be as far off");
+        }
+        doubts.forEach(doubt -> warnings.add("calibrate warned: " + doubt));
+        return warnings;
     }
 
     private static double factor(double ratio) {

@@ -131,6 +131,6 @@ final class FitInput {
     /** The warnings may explain why a point does not count. */
     private InvalidInputException tooFew(String reason) {
         return new InvalidInputException("too few points: " + reason
-                + warnings.stream().map(warning -> "\n  " + warning).collect(Collectors.joining()));
+                + warnings.stream().map(warning -> ".\nWarning: " + warning).collect(Collectors.joining()));
     }
 }

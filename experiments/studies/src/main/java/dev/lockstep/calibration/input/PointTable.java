@@ -197,6 +197,13 @@ final class PointTable {
         if (unit.isEmpty() && inHeader.find()) {
             unit = inHeader.group();
         }
+        if (unit.matches("KB|kb|[Kk]")) {
+            // the difference is far below the error of a fit
+            collector.warn(name, "assumed that " + unit + " is 1,000 bytes; otherwise write KiB");
+            unit = "kB";
+        } else if (unit.matches("(?i)bytes?")) {
+            unit = "B";
+        }
         BigDecimal size = amount(row, Field.VALUE_SIZE, "must be a size, such as 256 or 64KiB");
         return integer(
                 row,

@@ -97,6 +97,14 @@ final class PointTableTest {
     }
 
     @Test
+    void informalSizeUnitsAreAccepted() {
+        Measurements read = parse(HEADER + "3,write,all,1,64 KB,500,2\n3,write,all,1,256 bytes,500,2");
+
+        assertThat(read.points()).extracting(BenchmarkPoint::valueBytes).containsExactly(64_000, 256);
+        assertThat(read.warnings()).singleElement().asString().contains("KB is 1,000 bytes");
+    }
+
+    @Test
     void mostlyIdleClientsGiveALowerBound() {
         Measurements read = parse(HEADER + "3,write,all,100,8,4000,10\n3,write,all,100,8,7000,10");
 
@@ -111,7 +119,7 @@ final class PointTableTest {
             3,write,all,1,8,5k,2         | ops_per_s=5k must be
             3,write,all,1,8,"1,500",2    | ambiguous
             3,write,all,1.000,8,500,2    | ambiguous
-            3,write,all,1,1KB,500,2      | write 1kB or 1KiB
+            3,write,all,1,1XB,500,2      | must be a number of bytes
             3,watch,all,1,8,500,2        | operation=watch must be
             3,write,,1,8,500,2           | target= must be
             1,write,follower,1,8,500,2   | at least 2 members
