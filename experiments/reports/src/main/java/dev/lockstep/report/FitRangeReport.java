@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** The ranges over equally good fits and their limits, as text, JSON and part of a page. It is empty without fitted costs. */
 final class FitRangeReport {
 
+    private final List<Cell> cells;
     private final List<FittedCosts> fits;
     private final List<Axis> varying;
     private final List<FitRange> ranges;
 
     /** Creates the report on some cells; {@code ranges} is empty if only the best fit was run. */
     FitRangeReport(List<Cell> cells, List<Axis> varying, List<FitRange> ranges) {
+        this.cells = cells;
         this.fits = cells.stream()
                 .flatMap(cell -> FittedCosts.of(cell.scenario()).stream())
                 .distinct()
@@ -143,7 +145,7 @@ final class FitRangeReport {
                         : "lowest to highest mean of the equally good fits, not an interval over seeds. It covers"
                                 + " only what the measured points leave open, not the model's error"));
         for (FittedCosts fit : fits) {
-            String which = fits.size() == 1 ? "" : "cost file " + (fits.indexOf(fit) + 1) + ": ";
+            String which = fits.size() == 1 ? "" : nameOf(fit) + ": ";
             facts.add(new Fact("fit error", which + error(fit)));
             if (fit.nextMeasurement() != null) {
                 facts.add(new Fact("to narrow", which + "measure " + fit.nextMeasurement()));
@@ -151,6 +153,16 @@ final class FitRangeReport {
         }
         facts.add(new Fact("percentiles", "not fitted: do not rely on them, or on a threshold on one"));
         return facts;
+    }
+
+    private String nameOf(FittedCosts fit) {
+        Cell first = cells.stream()
+                .filter(cell ->
+                        FittedCosts.of(cell.scenario()).filter(fit::equals).isPresent())
+                .findFirst()
+                .orElseThrow();
+        String name = first.parameters().get("costs");
+        return name == null ? first.text() : "costs=" + name;
     }
 
     private static String error(FittedCosts fit) {

@@ -85,6 +85,10 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
             return new CostOrigin(null, List.copyOf(values(fields).keySet()));
         }
         JsonNode file = fields.withObjectProperty(COSTS).remove(FIT);
+        if (!file.isObject()) {
+            throw new IllegalArgumentException("costs.fit=" + file.asText()
+                    + " must not be set: it only labels results. To run one fit, copy its values from the cost file");
+        }
         if (fields.path(DISK).equals(file.path(DISK))) {
             // costs and disk name the same file
             fields.remove(DISK);
@@ -146,6 +150,11 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
         if (!Suggestions.isSameName(system, fit.fittedFor())) {
             notes.add("the costs were fitted for " + fit.fittedFor() + ", and may not apply to " + system);
         }
+        Integer revision = fit.runtimeRevision();
+        if (revision != null && revision != scenario.effectiveRevision()) {
+            notes.add("the costs were fitted in runtime revision " + revision + ", and may not apply to revision "
+                    + scenario.effectiveRevision() + "; calibrate with this scenario");
+        }
         List<String> own = ownPaths(Models.of(scenario).toTree());
         if (!own.isEmpty()) {
             notes.add("the scenario overrides every fit in " + String.join(", ", own));
@@ -163,7 +172,7 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
     private static String bandwidthNote(@Nullable Bandwidth fitted) {
         return fitted == null
                 ? "the costs were fitted without network.bandwidth and already include transmission, which now counts twice"
-                : "the costs were fitted with another bandwidth; to predict the measured network, set network.bandwidth="
+                : "the costs were fitted with another bandwidth; to predict the measured network, set network.bandwidth to "
                         + LockstepMapper.json().toTree(fitted);
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@link dev.lockstep.scenario.syntax.FormatHeader#COSTS}.
  *
  * @param fittedFor the preset or protocol that was simulated, such as {@code etcd-3.5}
+ * @param runtimeRevision the revision in which it was simulated; null if it is unknown
  * @param costs the CPU costs of the best fit
  * @param disk the disk of the best fit
  * @param topology the network delays of the best fit
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record FittedCosts(
         String fittedFor,
+        @Nullable Integer runtimeRevision,
         CostModel costs,
         Disk disk,
         Topology topology,

@@ -15,6 +15,7 @@ import dev.lockstep.host.CostModel;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Scenario;
@@ -70,6 +71,7 @@ class FittedCostsTest {
     private void writeCosts(FittedCosts.Alternative... others) throws IOException {
         FittedCosts fit = new FittedCosts(
                 "echo",
+                RuntimeRevision.LATEST,
                 BEST.costs(),
                 BEST.disk(),
                 BEST.topology(),
@@ -168,7 +170,7 @@ class FittedCostsTest {
         Files.writeString(Path.of(costs), "\nbandwidth: {rate: 10Mbps}", StandardOpenOption.APPEND);
         String note = Scenario.fromFile(file).notes().get(0);
         assertThat(note).contains("10Mbps");
-        String advice = note.substring(note.indexOf("network.bandwidth="));
+        String advice = "network.bandwidth=" + note.substring(note.indexOf('{'));
         assertThat(tree.with(List.of(advice)).bind().notes()).isEmpty();
     }
 
@@ -184,6 +186,28 @@ class FittedCostsTest {
                         experiment().run().toString(),
                         experiment().capacity(0.5, 50).toString()))
                 .allSatisfy(text -> assertThat(text).contains("POOR FIT", "at worst 2.50"));
+    }
+
+    @Test
+    void anotherRevisionThanTheFittedOneIsNoted() {
+        assertThat(Scenario.fromYaml("protocol: echo\nruntimeRevision: 5\ncosts: " + costs)
+                        .notes())
+                .anyMatch(note -> note.contains("may not apply to revision 5"));
+    }
+
+    @Test
+    void theLabelOfAFitCannotBeSet() {
+        assertThat(run(2, "run", file, "--set=costs.fit=slow")).contains("only labels results");
+    }
+
+    @Test
+    void aSweepOverFilesNamesTheErrorOfEach() throws IOException {
+        Files.writeString(
+                directory.resolve("other.yaml"),
+                Files.readString(Path.of(costs)).replace("10ms", "5ms"));
+
+        assertThat(run(0, "sweep", file, "--set=costs=fit.yaml,other.yaml", "--seeds=1", "--best-fit-only"))
+                .contains("costs=fit.yaml: a factor", "costs=other.yaml: a factor");
     }
 
     @Test

@@ -273,6 +273,7 @@ public final class CostFitter {
         Parameters best = fits.get(0).parameters();
         return new FittedCosts(
                 systemOf(base),
+                base.effectiveRevision(),
                 scenarios.costs(best),
                 scenarios.disk(best),
                 scenarios.topology(best),

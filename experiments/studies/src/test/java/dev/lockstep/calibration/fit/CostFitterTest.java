@@ -95,6 +95,21 @@ class CostFitterTest {
         assertThat(range(result, Parameter.MEMBER_DELAY).min()).isGreaterThanOrEqualTo(10e6);
         assertThat(range(result, Parameter.FSYNC).min()).isGreaterThanOrEqualTo(5e6);
         assertThat(result.warnings()).anyMatch(warning -> warning.contains("capacity is a guess"));
+        assertThat(result.model().warnings()).singleElement().asString().contains("capacity is a guess");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void theModelRecordsAPoorFitAndItsBandwidth() {
+        Scenario system = Scenario.fromYaml("{preset: etcd-3.5, network: {bandwidth: {rate: 20Mbps}}}");
+        Measurements contradictory = table(LONE + "fit,3,write,leader,8,256,120\nfit,3,write,leader,8,256,30");
+
+        FitResult result = CostFitter.fit(system, contradictory, step -> {}, () -> false);
+
+        assertThat(result.model().warnings()).first().asString().contains("POOR FIT", "8 writers");
+        assertThat(result.model().worstLeaveOneOutError()).isGreaterThan(2);
+        assertThat(result.model().bandwidth()).isEqualTo(system.network().bandwidth());
     }
 
     @Test
