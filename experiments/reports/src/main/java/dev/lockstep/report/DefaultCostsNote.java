@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** The measured error of an absolute capacity that rests on the default CPU costs. */
 final class DefaultCostsNote {
 
-    /** The sizing guide quotes this. With its prefix, it must fit one line of the scorecard. */
-    static final String TEXT = "default costs overstated four etcd benchmarks 5.8x (median), up to 19x; see calibrate";
+    /** The figures are from validation-capacity.md, and the sizing guide quotes this. With its prefix, it must fit one line of the scorecard. */
+    static final String TEXT = "default costs overstated three etcd clusters 6.7x (median), up to 38x; see calibrate";
 
     private DefaultCostsNote() {}
 
