@@ -114,7 +114,7 @@ public record HuntPlan(
     /** Returns why the default strategy has no rounds for a whole server, although they would find most of its bugs. */
     @Internal
     public Optional<String> whyNoRounds() {
-        return strategy == StrategyName.GUIDED
+        return (strategy == StrategyName.GUIDED || strategy == StrategyName.MIXED)
                         && scenario.clients() > 0
                         && !scenario.deployment().capabilities().isStateVisible()
                 ? new RoundsPlanner(new ClusterGenerator(scenario, pins)).obstacle()

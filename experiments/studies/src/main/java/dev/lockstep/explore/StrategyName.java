@@ -31,7 +31,7 @@ public enum StrategyName {
     GUIDED,
     /** Runs the scenario in every order in which its first messages and timers can be handled. */
     EXHAUSTIVE,
-    /** Alternates between {@link #SWARM}, {@link #GUIDED} and {@link #PRIORITIES}. */
+    /** Another name for {@link #GUIDED}, kept for released command lines and stored explorations. */
     MIXED,
     /** Enumerates single faults, pairs and triples on small clusters, and samples runs of up to ten steps. */
     SHORT,
@@ -62,14 +62,14 @@ public enum StrategyName {
         if (this != RANDOM && this != EXHAUSTIVE) {
             clusters.requireAllowedFaults(type -> this != PRIORITIES || type == FaultType.DEGRADE);
         }
-        Strategy swarm = new SwarmStrategy(clusters, false);
+
         return switch (this) {
             case RANDOM, EXHAUSTIVE -> seed -> Draft.of(() -> new PlannedRun(base, seed));
-            case SWARM -> swarm;
+            case SWARM -> new SwarmStrategy(clusters, false);
             case PRIORITIES -> new SwarmStrategy(clusters, true);
             case SHORT ->
                 new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
-            case GUIDED -> new GuidedStrategy(clusters, guidedFamilies(clusters, omitted), store, before);
+            case GUIDED, MIXED -> new GuidedStrategy(clusters, guidedFamilies(clusters, omitted), store, before);
             case ROUNDS -> {
                 new RoundsPlanner(clusters).obstacle().ifPresent(reason -> {
                     throw new InvalidInputException(
@@ -77,12 +77,6 @@ public enum StrategyName {
                 });
                 yield new GuidedStrategy(clusters, EnumSet.of(RunFamily.ROUNDS), CorpusStore.NONE, null);
             }
-            case MIXED ->
-                inTurn(List.of(
-                        swarm,
-                        new GuidedStrategy(clusters, EnumSet.of(RunFamily.LONG, RunFamily.MUTATED), store, null),
-                        swarm,
-                        new SwarmStrategy(clusters, true)));
         };
     }
 
@@ -104,9 +98,5 @@ public enum StrategyName {
         }
         families.remove(omitted);
         return families;
-    }
-
-    private static Strategy inTurn(List<Strategy> strategies) {
-        return seed -> strategies.get(Math.floorMod(seed, strategies.size())).draft(seed);
     }
 }
