@@ -115,6 +115,46 @@ class ZooTest {
                 .isEmpty();
     }
 
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"sequence", "view", "digest"})
+    void aReusedCertificateExposesAMissingComparisonFromRevisionSix(String field) throws Exception {
+        Mutant mutant = species("pbft").mutants().stream()
+                .filter(some -> some.name().equals("certificate-of-any-" + field))
+                .findFirst()
+                .orElseThrow();
+        try (MutantCompiler compiler = new MutantCompiler()) {
+            Map<String, byte[]> mutated = compiler.compile(mutant);
+            for (String behaviour : List.of("forged-certificates", "wrong-" + field + "s")) {
+                assertThat(viewChanges(behaviour, 6).hunt(mutated).violation())
+                        .as(behaviour)
+                        .extracting(Violation::invariant)
+                        .isEqualTo("new-view-is-proved");
+                assertThat(viewChanges(behaviour, 6).alarms()).isEmpty();
+            }
+            assertThat(viewChanges("forged-certificates", 5).hunt(mutated).violation())
+                    .isNull();
+        }
+    }
+
+    /** Returns one run in which the first two primaries are isolated in turn. */
+    private static Hunt viewChanges(String behaviour, int revision) {
+        JsonNode scenario = ScenarioTree.parse("""
+                protocol: pbft
+                nodes: 4
+                duration: 4s
+                options: {authentication: SIGNATURES, viewChangeTimeout: 100ms, clients: {retryTimeout: 100ms}}
+                workload: {openLoop: {rate: 10}}
+                faults:
+                  - byzantine: {node: 3, at: 0s, behaviour: BEHAVIOUR}
+                  - isolate: {node: 0, at: 500ms, lasts: 700ms}
+                  - isolate: {node: 1, at: 2s, lasts: 700ms}
+                """.replace("BEHAVIOUR", behaviour))
+                .with(List.of("runtimeRevision=" + revision))
+                .toJson();
+        return new Hunt(Strategies.named("seeds"), List.of(scenario), new Hunt.Budget(1, 60, 0));
+    }
+
     @Test
     void aShrunkCapsuleThatFailsWithoutTheMutationIsReported() throws Exception {
         JsonNode broken = ScenarioTree.parse("{protocol: echo, options: {breakAfter: 1}, duration: 2s}")

@@ -88,6 +88,8 @@ public enum RuntimeFeature {
     ROTATED_LEADERS(6),
     /** Raft and PBFT check votes, leases and recovered state directly, so a faulty run may end at an earlier violation. */
     PROMISE_CHECKS(6),
+    /** A Byzantine PBFT replica that falsifies fields also attaches genuine certificates to false claims. */
+    REUSED_CERTIFICATES(6),
 
     /** The fallback ping of SWIM and its response are distinct from the datagrams of a probe. */
     SWIM_TRANSPORTS(6),

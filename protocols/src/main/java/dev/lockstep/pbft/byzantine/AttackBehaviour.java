@@ -2,21 +2,26 @@ package dev.lockstep.pbft.byzantine;
 
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.pbft.CoProcessor;
 import dev.lockstep.pbft.Key;
 import dev.lockstep.pbft.Quorums;
+import dev.lockstep.pbft.byzantine.ReusedCertificates.Field;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Deviation;
 import dev.lockstep.protocol.Outbox;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * Adapts a {@link Attack} to the {@link ByzantineBehaviour} interface.
  *
  * @param factory creates an instance for each node and fault window, because instances may be stateful
+ * @param falsified the fields that the behaviour also falsifies with {@link ReusedCertificates}
  */
-record AttackBehaviour(String name, String description, boolean isForClients, Supplier<Attack> factory)
+record AttackBehaviour(
+        String name, String description, boolean isForClients, Supplier<Attack> factory, List<Field> falsified)
         implements ByzantineBehaviour {
 
     @Override
@@ -24,9 +29,14 @@ record AttackBehaviour(String name, String description, boolean isForClients, Su
         Key key = isForClients ? Key.of(context) : Key.of(context, CoProcessor.incarnation(context.storage()));
         Forger forger = new Forger(key, Quorums.of(cluster.replicas()));
         Attack attack = factory.get();
+        boolean reusesCertificates = RuntimeFeature.REUSED_CERTIFICATES.isIn(context);
         return new Deviation() {
             @Override
             public void onSend(Outbox outbox, int to, Message message) {
+                if (reusesCertificates) {
+                    // these go first, because a receiver ignores what follows a valid message
+                    ReusedCertificates.send(outbox, forger, to, message, falsified);
+                }
                 attack.onSend(outbox, forger, to, message);
             }
 

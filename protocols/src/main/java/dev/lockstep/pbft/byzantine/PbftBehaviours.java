@@ -2,6 +2,7 @@ package dev.lockstep.pbft.byzantine;
 
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.pbft.byzantine.Equivocation.Subject;
+import dev.lockstep.pbft.byzantine.ReusedCertificates.Field;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,12 +44,21 @@ public final class PbftBehaviours {
                         "contradict",
                         "sends a replica the correct message, then a conflicting one",
                         Contradiction::new),
-                replica("wrong-digests", "sends digests that match nothing", () -> OrderingAttacks::wrongDigest),
-                replica("wrong-views", "sends slightly wrong view numbers", () -> OrderingAttacks::wrongView),
+                replica(
+                        "wrong-digests",
+                        "sends digests that match nothing",
+                        () -> OrderingAttacks::wrongDigest,
+                        Field.DIGEST),
+                replica(
+                        "wrong-views",
+                        "sends slightly wrong view numbers",
+                        () -> OrderingAttacks::wrongView,
+                        Field.VIEW),
                 replica(
                         "wrong-sequences",
                         "sends slightly wrong sequence numbers",
-                        () -> OrderingAttacks::wrongSequence),
+                        () -> OrderingAttacks::wrongSequence,
+                        Field.SEQUENCE),
                 replica(
                         "huge-sequences",
                         "sends sequence numbers that are negative or far beyond the watermarks",
@@ -66,7 +76,8 @@ public final class PbftBehaviours {
                 replica(
                         "forged-certificates",
                         "in view changes, claims batches or checkpoints that do not exist",
-                        () -> ViewChangeAttacks::forgedCertificates),
+                        () -> ViewChangeAttacks::forgedCertificates,
+                        Field.values()),
                 replica(
                         "omitted-certificates",
                         "in view changes, conceals prepared batches",
@@ -96,7 +107,11 @@ public final class PbftBehaviours {
                 replica("wrong-replies", "fabricates results", () -> ClientAttacks::wrongReply),
                 replica("outdated-replies", "returns stale results for reads", StaleReplies::new),
                 replica("censorship", "ignores requests from clients among the victims", Censorship::new),
-                replica("mutations", "slightly mutates one field of each message", () -> Mutation::mutate),
+                replica(
+                        "mutations",
+                        "slightly mutates one field of each message",
+                        () -> Mutation::mutate,
+                        Field.values()),
                 StructuralMutation.perNode(PbftSchema::of),
                 client(
                         "bad-authenticators",
@@ -108,11 +123,12 @@ public final class PbftBehaviours {
                         () -> ClientAttacks::conflictingRequest));
     }
 
-    private static ByzantineBehaviour replica(String name, String description, Supplier<Attack> factory) {
-        return new AttackBehaviour(name, description, false, factory);
+    private static ByzantineBehaviour replica(
+            String name, String description, Supplier<Attack> factory, Field... falsified) {
+        return new AttackBehaviour(name, description, false, factory, List.of(falsified));
     }
 
     private static ByzantineBehaviour client(String name, String description, Supplier<Attack> factory) {
-        return new AttackBehaviour(name, description, true, factory);
+        return new AttackBehaviour(name, description, true, factory, List.of());
     }
 }
