@@ -47,6 +47,7 @@
         <include>%regex[experiments/examples/(?!.*/(target|lockstep-out)/)(.+/)?(pom[.]xml|README[.]md|[^/]+[.]yaml|(src|found)/.+)]</include>
         <include>experiments/README.md</include>
         <include>experiments/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
+        <include>experiments/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
         <include>experiments/src/test/resources/tla/*.tla</include>
         <include>sim-kernel/threads/src/main/resources/dev/lockstep/threads/loader/rejected-calls.txt</include>
         <include>sim-kernel/threads/src/test/resources/dev/lockstep/threads/loader/differences.txt</include>
