@@ -106,7 +106,9 @@ final class MessageRetransmission {
         } else if (message.view() == replica.view() && replica.isActive()) {
             sendSlots(context, from, message.settledSequence());
         }
-        checkResponse(message, beforeNanos);
+        if (replica.reportsPromises) {
+            checkResponse(message, beforeNanos);
+        }
     }
 
     /**
