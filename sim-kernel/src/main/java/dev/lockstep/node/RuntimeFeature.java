@@ -101,6 +101,9 @@ public enum RuntimeFeature {
     /** Exploration includes runs of episodes, and prolongs their stalls. */
     EXPLORED_EPISODES(6),
 
+    /** Exploration gives long runs of plain nodes a quarter of their earlier priority. */
+    FEWER_LONG_RUNS(6),
+
     /** Generated runs with equivocation may restart replicas just after a sync. */
     EQUIVOCATION_RESTARTS_AFTER_SYNC(6),
 

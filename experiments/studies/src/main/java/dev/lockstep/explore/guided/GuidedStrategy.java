@@ -17,6 +17,7 @@ import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.rounds.RoundsPlanner;
 import dev.lockstep.explore.store.CorpusStore;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
@@ -56,6 +57,12 @@ public final class GuidedStrategy implements Strategy {
     /** The priority of rounds if no visible state can guide the other families. It gives them about nine tenths of the events. */
     private static final double ROUNDS_OF_SERVERS = 80;
 
+    /**
+     * The priority of long runs beside the short runs of plain nodes. They find held-out mutants no sooner, but only they overlap dozens
+     * of faults.
+     */
+    private static final double LONG_OF_PLAIN_NODES = 0.5;
+
     private static final int FADING_RUNS = 32;
 
     /** Episodes give no verdict on recovery, so they wait until a short exploration has had the runs that do. */
@@ -67,6 +74,7 @@ public final class GuidedStrategy implements Strategy {
     private final EquivocationStrategy equivocation;
     private final EpisodeStrategy episodes;
     private final RoundsPlanner rounds;
+    private final boolean prefersShortRuns;
     private final Pins pins;
     private final Corpus corpus;
     private final Iterator<PlannedRun> stored;
@@ -102,6 +110,11 @@ public final class GuidedStrategy implements Strategy {
         this.episodes = new EpisodeStrategy(clusters);
         this.rounds = new RoundsPlanner(clusters);
 
+        this.prefersShortRuns =
+                RuntimeFeature.FEWER_LONG_RUNS.isIn(clusters.base().effectiveRevision())
+                        && families.contains(RunFamily.SHORT)
+                        && !families.contains(RunFamily.ROUNDS)
+                        && clusters.base().deployment().capabilities().isStateVisible();
         this.pins = clusters.pins();
         this.corpus = new Corpus(store);
         this.stored = store.stored().iterator();
@@ -173,6 +186,9 @@ public final class GuidedStrategy implements Strategy {
                 && !clusters.base().deployment().capabilities().isStateVisible()
                 && !clusters.hasApplication()) {
             priorities.replace(RunFamily.ROUNDS, ROUNDS_OF_SERVERS);
+        }
+        if (prefersShortRuns) {
+            priorities.replace(RunFamily.LONG, LONG_OF_PLAIN_NODES);
         }
         if (families.contains(RunFamily.EQUIVOCATION) && equivocation.isSecondary()) {
             priorities.put(RunFamily.EQUIVOCATION, RunFamily.ENUMERATED.priority);

@@ -41,6 +41,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -268,7 +269,7 @@ class GuidedStrategyTest {
     private static List<PlannedRun> plans(Pins pins) {
         Strategy strategy = StrategyName.GUIDED.on(BASE, pins);
         LEARNED.forEach(tried -> strategy.draft(tried.seed()).feedback().accept(tried));
-        return LongStream.rangeClosed(5, pins.equals(Pins.NONE) ? 100 : 20)
+        return LongStream.rangeClosed(5, pins.equals(Pins.NONE) ? 200 : 20)
                 .mapToObj(seed -> plan(strategy, seed))
                 .toList();
     }
@@ -281,6 +282,16 @@ class GuidedStrategyTest {
             }
         }));
         return events;
+    }
+
+    @Test
+    void longRunsOfPlainNodesRankBelowShortOnesOnlyFromRevisionSix() {
+        assertThat(priorities(BASE)).containsEntry(RunFamily.SHORT, 1.0).containsEntry(RunFamily.LONG, 0.5);
+        assertThat(priorities(BASE.toBuilder().runtimeRevision(5).build())).containsEntry(RunFamily.LONG, 2.0);
+    }
+
+    private static Map<RunFamily, Double> priorities(Scenario base) {
+        return ((GuidedStrategy) StrategyName.GUIDED.on(base, Pins.NONE)).priorities();
     }
 
     private static Tried execute(PlannedRun planned, List<Observer> observers) {
