@@ -146,7 +146,7 @@ final class FitRangeReport {
                                 + " only what the measured points leave open, not the model's error"));
         for (FittedCosts fit : fits) {
             String which = fits.size() == 1 ? "" : nameOf(fit) + ": ";
-            facts.add(new Fact("fit error", which + error(fit)));
+            facts.add(new Fact("fit error", which + fit.errorText()));
             if (fit.nextMeasurement() != null) {
                 facts.add(new Fact("to narrow", which + "measure " + fit.nextMeasurement()));
             }
@@ -163,15 +163,5 @@ final class FitRangeReport {
                 .orElseThrow();
         String name = first.parameters().get("costs");
         return name == null ? first.text() : "costs=" + name;
-    }
-
-    private static String error(FittedCosts fit) {
-        Double median = fit.leaveOneOutError();
-        Double worst = fit.worstLeaveOneOutError();
-        if (median == null) {
-            return "unknown: the file has no leave-one-out error";
-        }
-        return "a factor of " + ReportNumbers.hundredths(median) + " in throughput (leave-one-out median)"
-                + (worst == null ? "" : ", at worst " + ReportNumbers.hundredths(worst));
     }
 }

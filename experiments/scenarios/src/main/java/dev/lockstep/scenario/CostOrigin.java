@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,16 +140,25 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
 
     /** Returns the warnings of the fit, and how a scenario departs from the system that was fitted. */
     List<String> notes(Scenario scenario) {
+        return notes(scenario, List.of(scenario.protocol()));
+    }
+
+    /** Returns the notes for several protocols that share the models of a scenario. Its own protocol has its preset. */
+    List<String> notes(Scenario scenario, List<String> protocols) {
         if (fit == null) {
             return List.of();
         }
         List<String> notes = new ArrayList<>(Objects.requireNonNullElse(fit.warnings(), List.of()));
         JsonNode source = scenario.unset().source();
-        String system = source == null
-                ? scenario.protocol()
-                : source.path(Presets.PRESET).asText();
-        if (!Suggestions.isSameName(system, fit.fittedFor())) {
-            notes.add("the costs were fitted for " + fit.fittedFor() + ", and may not apply to " + system);
+        String fittedFor = fit.fittedFor();
+        String others = protocols.stream()
+                .map(protocol -> source != null && protocol.equals(scenario.protocol())
+                        ? source.path(Presets.PRESET).asText()
+                        : protocol)
+                .filter(system -> !Suggestions.isSameName(system, fittedFor))
+                .collect(Collectors.joining(", "));
+        if (!others.isEmpty()) {
+            notes.add("the costs were fitted for " + fittedFor + ", and may not apply to " + others);
         }
         Integer revision = fit.runtimeRevision();
         if (revision != null && revision != scenario.effectiveRevision()) {

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.Topology;
@@ -76,6 +77,20 @@ public record FittedCosts(
     /** Returns the fit from which a scenario has its costs. */
     public static Optional<FittedCosts> of(Scenario scenario) {
         return Optional.ofNullable(CostOrigin.of(scenario.unset()).fit());
+    }
+
+    /** Returns the warnings of a scenario's fit, and how these protocols, with its models, depart from what was fitted. */
+    public static List<String> notesFor(Scenario scenario, List<String> protocols) {
+        return CostOrigin.of(scenario.unset()).notes(scenario, protocols);
+    }
+
+    /** Describes the leave-one-out error. */
+    public String errorText() {
+        if (leaveOneOutError == null) {
+            return "unknown: the file has no leave-one-out error";
+        }
+        return "a factor of " + NumberFormats.fixed(leaveOneOutError, 2) + " in throughput (leave-one-out median)"
+                + (worstLeaveOneOutError == null ? "" : ", at worst " + NumberFormats.fixed(worstLeaveOneOutError, 2));
     }
 
     /** Returns the scenario under each alternative of its fit, by label, without those that its own fields make redundant. */

@@ -21,6 +21,8 @@ import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FormatHeader;
+import dev.lockstep.scorecard.ScorecardBuilder;
+import dev.lockstep.scorecard.ScorecardPlan;
 import dev.lockstep.sweep.Estimate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FittedCostsTest {
 
@@ -186,6 +190,54 @@ class FittedCostsTest {
                         experiment().run().toString(),
                         experiment().capacity(0.5, 50).toString()))
                 .allSatisfy(text -> assertThat(text).contains("POOR FIT", "at worst 2.50"));
+    }
+
+    @Tag("ci")
+    @Test
+    void theScorecardAndItsPageRepeatTheCaveats() throws IOException {
+        Files.writeString(Path.of(costs), "\nwarnings: [POOR FIT]", StandardOpenOption.APPEND);
+        Path out = directory.resolve("out");
+        String summary = run(
+                0,
+                "compare",
+                "raft",
+                "gossip",
+                "--seeds=1..2",
+                "--sizes=2",
+                "--set=nodes=3",
+                "--set=clients=3",
+                "--set=workload.openLoop.rate=10",
+                "--set=costs=" + costs,
+                "--set=costs.receiveMessage=1ms",
+                "--summary",
+                "--out",
+                out);
+        assertThat(List.of(summary, Files.readString(out.resolve("scorecard.html"))))
+                .allSatisfy(text -> assertThat(text)
+                        .containsOnlyOnce("POOR FIT")
+                        .contains(
+                                "at worst 2.50",
+                                "best fit only",
+                                "percentiles are not fitted",
+                                "may not apply to raft, gossip",
+                                "overrides every fit in costs.receiveMessage"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft | protocol: raft | pbft",
+                "pbft | protocol: raft | raft",
+                "etcd-3.5 | preset: etcd-3.5 | pbft",
+                "etcd-3.5 | protocol: raft | raft, pbft"
+            })
+    void theScorecardNamesTheColumnsThatWereNotFitted(String fitted, String system, String others) throws IOException {
+        Files.writeString(Path.of(costs), Files.readString(Path.of(costs)).replace("echo", fitted));
+        ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft"))
+                .environment(Scenario.fromYaml(system + "\nnodes: 4\ncosts: " + costs))
+                .build();
+        assertThat(plan.notes()).contains("the costs were fitted for " + fitted + ", and may not apply to " + others);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ClusterSizes;
 import dev.lockstep.scenario.DefaultRate;
+import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -170,6 +171,7 @@ public final class ScorecardBuilder {
                 .map(name -> withRequestedChecks(contender(name, load)))
                 .toList();
         notes.addAll(0, unusedParts(contenders));
+        FittedCosts.of(environment).ifPresent(fit -> notes.addAll(0, caveatsOf(fit)));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
 
         contenders.forEach(contender -> notes.addAll(contender.notes(sizes)));
@@ -189,6 +191,14 @@ public final class ScorecardBuilder {
                 sizes,
                 isReal,
                 notes.stream().distinct().toList());
+    }
+
+    /** The columns copy only the values of the environment's fit, so their runs have no notes on it. */
+    private List<String> caveatsOf(FittedCosts fit) {
+        List<String> caveats = new ArrayList<>(FittedCosts.notesFor(environment, List.copyOf(protocols.keySet())));
+        caveats.add("the fit error is " + fit.errorText());
+        caveats.add("scores are of the best fit only (saturate gives a range), and percentiles are not fitted");
+        return caveats;
     }
 
     private void requireOperations(String column, Protocol<?> protocol) {
