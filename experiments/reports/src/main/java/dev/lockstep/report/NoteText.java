@@ -105,6 +105,9 @@ public final class NoteText {
             case FIXED_LEADER ->
                 subject + runs
                         + ", so latency depends on the order of the regions; an elected leader, such as Raft's, is random";
+            case OMITTED_WORKERS ->
+                "replication.workerThreads added no threads" + runs
+                        + ": on real threads or with 'process', a replica applies and transfers on its main thread";
             case SCENARIO -> subject + " (" + runs.strip() + ")";
         };
     }

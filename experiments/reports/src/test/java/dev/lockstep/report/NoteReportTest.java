@@ -25,6 +25,8 @@ class NoteReportTest {
     private static final String CRASH = "duration: 14s, faults: [crash: {node: leader, at: 5s}], ";
     private static final String FAST = "electionTimeoutMin: 150ms, electionTimeoutMax: 300ms, heartbeatInterval: 50ms";
     private static final String SLOW = "options: {electionTimeoutMin: 3s, electionTimeoutMax: 3500ms}";
+    private static final String PROCESS = "process: {cores: 2, wakesLate: 0s, replicaWakeUp: 0s,"
+            + " clients: {wakeUp: 0s, callback: 0s}, observers: {wakeUp: 0s, callback: 0s}}";
     private static final String WAN =
             "duration: 5s, network: {topology: {regions: {names: [us-east-1, eu-west-1, us-west-2]}}}";
 
@@ -77,6 +79,9 @@ class NoteReportTest {
                         + " | STARTUP_IN_WINDOW",
                 "protocol: raft, duration: 6s, window: {until: 4s}, faults: [crash: {node: follower, at: 5s}] | FAULT_OUTSIDE_WINDOW",
                 CRASH + "protocol: pbft, options: {viewChangeTimeout: 20s} | UNSERVED OPEN_OUTAGE",
+                "preset: etcd-3.5, duration: 5s, " + PROCESS + " | OMITTED_WORKERS",
+                "preset: etcd-3.5, duration: 5s | ''",
+                "protocol: raft, duration: 5s, " + PROCESS + " | ''",
                 "protocol: pbft, " + WAN + " | FIXED_LEADER",
                 "protocol: raft, " + WAN + " | ''",
                 "protocol: gossip, nodes: 2, clients: 3, " + WAN + " | SCENARIO"

@@ -41,6 +41,7 @@ public record RunNote(Kind kind, String subject, double value) {
         UNMATCHED_LOG_EVENT,
         NODE_EXIT,
         FIXED_LEADER,
+        OMITTED_WORKERS,
         /** The subject is one of the {@link Scenario#notes}. */
         SCENARIO
     }

@@ -62,6 +62,17 @@ class RealCommandTest {
     }
 
     @Test
+    void anEtcdPresetRunsWithANoteOnItsWorkerThreads(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("etcd.yaml"),
+                "{preset: etcd-3.5, duration: 400ms, options: {initialState: {term: 1, leader: 0}},"
+                        + " workload: {openLoop: {start: 0s}}}");
+        Output output = run("real", file.toString(), "--warm-up=0s");
+        assertThat(output.exitCode).as(output.err).isZero();
+        assertThat(output.out).containsPattern("note: replication.workerThreads added no threads.*\\(real threads\\)");
+    }
+
+    @Test
     void theWarmUpDoesNotInflateTheMessagesPerOperation() {
         Output output = execute("--warm-up=800ms", "--set", "duration=1s", "--json");
         RealResult real = LockstepMapper.json()
@@ -285,9 +296,12 @@ class RealCommandTest {
     }
 
     private static Output execute(String... more) {
+        return run(Stream.concat(Stream.of(SHORT), Stream.of(more)).toArray(String[]::new));
+    }
+
+    private static Output run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        String[] arguments = Stream.concat(Stream.of(SHORT), Stream.of(more)).toArray(String[]::new);
         int exitCode = Lockstep.execute(
                 arguments,
                 new PrintStream(out, true, StandardCharsets.UTF_8),

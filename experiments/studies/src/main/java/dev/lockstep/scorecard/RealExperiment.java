@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.ref.Reference;
@@ -95,6 +96,9 @@ final class RealExperiment {
             trial.put(Criterion.JVM_HEAP, heapBytes > 0 ? heapBytes / MEBIBYTE : null, "not measured");
             if (result.cryptography() == CryptographyUse.OMITTED) {
                 trial.notes.add("the JVM metrics omit digests, MACs and signatures; real --cryptography executes them");
+            }
+            if (result.caveats().stream().anyMatch(note -> note.kind() == RunNote.Kind.OMITTED_WORKERS)) {
+                trial.notes.add("the JVM metrics are of one thread per replica, despite replication.workerThreads");
             }
             if (use.contendedNanos() != null) {
                 trial.notes.add("other processes competed for the cores during the runs on real threads");

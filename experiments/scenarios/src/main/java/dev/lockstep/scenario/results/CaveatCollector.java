@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.collect.Lists;
 import dev.lockstep.fault.GroupRole;
+import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.measure.WindowBounds;
@@ -11,6 +12,7 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MeasurementWindow;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RoleTimeline;
 import dev.lockstep.scenario.RoleTimeline.Taken;
 import dev.lockstep.scenario.RunNote;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Records what decided the metrics of a run and is not evident from them: its window, its leaders and its clients' timeout. */
+/** Records what decided the metrics of a run and is not evident from them: its window, its leaders, its threads and its clients' timeout. */
 final class CaveatCollector {
     private final Scenario scenario;
     private final RunMeasurements measurements;
@@ -48,6 +50,9 @@ final class CaveatCollector {
     void addTo(RunResultBuilder result) {
         WindowResult window = result.window;
         result.caveats.addAll(caveats(window, result.faults, result.measures));
+        if (scenario.process() != null) {
+            omittedWorkers().ifPresent(result.caveats::add);
+        }
         if (window != null
                 && !elections.isEmpty()
                 && scenario.network().topology() instanceof Topology.Regions regions) {
@@ -62,8 +67,23 @@ final class CaveatCollector {
         }
     }
 
+    /** Returns the caveats of a run in real time. */
+    List<RunNote> ofRealRun(@Nullable WindowResult window, List<FaultWindow> faults, Map<String, Number> metrics) {
+        List<RunNote> caveats = caveats(window, faults, metrics);
+        omittedWorkers().ifPresent(caveats::add);
+        return caveats;
+    }
+
+    /** Returns the note for a host that has no worker threads, if the options request them. */
+    private Optional<RunNote> omittedWorkers() {
+        return Protocols.named(scenario.protocol()) instanceof WorkerPlan.Provider provider
+                ? provider.workers(scenario.options()).map(plan -> new RunNote(Kind.OMITTED_WORKERS, "", 0))
+                : Optional.empty();
+    }
+
     /** Returns the caveats that apply on every host. */
-    List<RunNote> caveats(@Nullable WindowResult window, List<FaultWindow> faults, Map<String, Number> metrics) {
+    private List<RunNote> caveats(
+            @Nullable WindowResult window, List<FaultWindow> faults, Map<String, Number> metrics) {
         List<RunNote> caveats = new ArrayList<>();
         if (faults.stream().anyMatch(NodeExits::isExit)) {
             caveats.add(new RunNote(Kind.NODE_EXIT, "", 0));

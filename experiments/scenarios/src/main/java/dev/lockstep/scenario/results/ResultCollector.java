@@ -292,7 +292,7 @@ public final class ResultCollector {
                 nodeNames(),
                 window,
                 lowerBounds,
-                new CaveatCollector(scenario, measurements, roles, endNanos).caveats(window, windows, measures));
+                new CaveatCollector(scenario, measurements, roles, endNanos).ofRealRun(window, windows, measures));
     }
 
     private @Nullable List<String> nodeNames() {
