@@ -4,6 +4,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.host.Observer;
 import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
@@ -154,6 +155,12 @@ public final class RaftProtocol
         return ((RaftOptions) options).replication().workerThreads()
                 ? Optional.of(new WorkerRoutes())
                 : Optional.empty();
+    }
+
+    @Internal
+    @Override
+    public Class<? extends Message> transportAcknowledgment() {
+        return ClientMessage.RequestAccepted.class;
     }
 
     @Override

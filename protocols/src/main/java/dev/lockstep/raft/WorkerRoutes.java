@@ -5,7 +5,6 @@ import dev.lockstep.node.Message;
 import dev.lockstep.raft.ClientMessage.Answer;
 import dev.lockstep.raft.ClientMessage.ClientRequest;
 import dev.lockstep.raft.ClientMessage.ReadAnswer;
-import dev.lockstep.raft.ClientMessage.RequestAccepted;
 import dev.lockstep.raft.ClientMessage.SessionExpired;
 import dev.lockstep.raft.ClientMessage.SessionOpened;
 import dev.lockstep.raft.RaftMessage.Proposal;
@@ -28,9 +27,6 @@ final class WorkerRoutes implements WorkerPlan {
                 || message instanceof SessionExpired) {
             return Route.RESULT;
         }
-        if (message instanceof Proposal) {
-            return Route.RELAYED;
-        }
-        return message instanceof RequestAccepted ? Route.FREE : Route.MAIN;
+        return message instanceof Proposal ? Route.RELAYED : Route.MAIN;
     }
 }

@@ -20,8 +20,7 @@ public interface WorkerPlan {
     enum Route {
         /** The main thread pays all costs. */
         MAIN,
-        /** Sending costs nothing, like an acknowledgment of the transport. */
-        FREE,
+
         /** The transfer thread pays the costs per byte. */
         DATA,
         /** Like {@link #DATA}, but the relay thread pays all costs of sending. */
@@ -30,7 +29,7 @@ public interface WorkerPlan {
         RESULT;
 
         public boolean isTransferred() {
-            return this != MAIN && this != FREE;
+            return this != MAIN;
         }
     }
 
@@ -41,5 +40,9 @@ public interface WorkerPlan {
         /** Returns the plan under the given options of this protocol, or empty if a replica has one thread. */
         @Internal
         Optional<WorkerPlan> workers(Record options);
+
+        /** Returns the type of message that stands for an acknowledgment of the transport. No thread pays for sending it. */
+        @Internal
+        Class<? extends Message> transportAcknowledgment();
     }
 }

@@ -252,8 +252,10 @@ final class Callback implements NodeContext, StorageHost {
         }
         nodes.require(to);
         int sizeBytes = outgoing.add(to, message);
-        Workers workers = nodes.workers(node);
-        spend(workers == null ? nodes.costTable(node).send(sizeBytes) : workers.sendNanos(message, sizeBytes));
+        if (message.getClass() != nodes.freeMessageType) {
+            Workers workers = nodes.workers(node);
+            spend(workers == null ? nodes.costTable(node).send(sizeBytes) : workers.sendNanos(message, sizeBytes));
+        }
     }
 
     @Override

@@ -72,6 +72,10 @@ final class NodeTable {
     private double[] cpuFactors = new double[0];
     private Workers[] workers = new Workers[0];
 
+    /** The type of message whose sending costs nothing, if any. */
+    @Nullable
+    Class<?> freeMessageType;
+
     /** Returns the workers of a node, or null if it has only its main thread. */
     @Nullable
     Workers workers(int node) {

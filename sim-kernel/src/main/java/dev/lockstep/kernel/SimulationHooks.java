@@ -12,6 +12,7 @@ import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.node.FileListener;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.SocketStack;
 import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Placement;
@@ -128,6 +129,11 @@ public final class SimulationHooks {
         nodes.setWorkers(IntStream.range(0, count)
                 .mapToObj(node -> new Workers(node, plan, nodes, loop.of(node)))
                 .toArray(Workers[]::new));
+    }
+
+    /** Charges no node for sending messages of this type. */
+    public void sendWithoutCost(Class<? extends Message> type) {
+        nodes.freeMessageType = type;
     }
 
     /** Passes the name and condition of each "sometimes" assertion that a node evaluates to this listener. */

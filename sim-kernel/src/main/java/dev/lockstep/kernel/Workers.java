@@ -78,7 +78,7 @@ final class Workers {
         return switch (plan.routeOf(message)) {
             case MAIN -> costs.send(sizeBytes);
             case DATA, RESULT -> costs.sendMessage;
-            case FREE, RELAYED -> 0;
+            case RELAYED -> 0;
         };
     }
 
@@ -104,7 +104,7 @@ final class Workers {
             return;
         }
         switch (plan.routeOf(message)) {
-            case MAIN, FREE -> toNetwork.accept(entry, nowNanos);
+            case MAIN -> toNetwork.accept(entry, nowNanos);
             case DATA -> transfer(entry, nowNanos);
             case RESULT -> apply.submit(0, entry, toTransfer, nowNanos);
             case RELAYED -> relay.submit(costs.send(slab.sizeBytes(entry)), entry, toNetwork, nowNanos);

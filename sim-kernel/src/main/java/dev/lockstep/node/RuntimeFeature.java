@@ -104,6 +104,9 @@ public enum RuntimeFeature {
     /** Exploration gives long runs of plain nodes a quarter of their earlier priority. */
     FEWER_LONG_RUNS(6),
 
+    /** A Raft member pays nothing to acknowledge the request of an attached client, which real members leave to TCP. */
+    FREE_TRANSPORT_ACKNOWLEDGMENTS(6),
+
     /** Generated runs with equivocation may restart replicas just after a sync. */
     EQUIVOCATION_RESTARTS_AFTER_SYNC(6),
 

@@ -51,15 +51,25 @@ class WorkersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAIN, 220, 220", "FREE, 110, 110", "DATA, 220, 20", "RELAYED, 220, 10", "RESULT, 1220, 20"})
+    @CsvSource({"MAIN, 220, 220", "DATA, 220, 20", "RELAYED, 220, 10", "RESULT, 1220, 20"})
     void theRouteDividesTheCosts(Route route, long arrivalNanos, long mainNanos) {
         submit(0, route, 100);
         simulation.run();
 
         assertThat(arrivals).containsExactly(arrivalNanos);
-        assertThat(simulation.cpuNanos(0)).isEqualTo(route == Route.FREE ? 1110 : 1220);
+        assertThat(simulation.cpuNanos(0)).isEqualTo(1220);
         assertThat(simulation.hooks().threadCpuNanos(0, 0, simulation.cpuNanos(0)))
                 .isEqualTo(mainNanos);
+    }
+
+    @Test
+    void aFreeMessageCostsOnlyItsReceiver() {
+        simulation.hooks().sendWithoutCost(Job.class);
+        submit(0, Route.MAIN, 100);
+        simulation.run();
+
+        assertThat(arrivals).containsExactly(110L);
+        assertThat(simulation.cpuNanos(0)).isEqualTo(1110);
     }
 
     @Test

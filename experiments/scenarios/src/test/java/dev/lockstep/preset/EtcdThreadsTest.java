@@ -91,6 +91,20 @@ class EtcdThreadsTest {
                 .allSatisfy(machine -> assertThat(machine.cpu()).isBetween(0.75, 0.9));
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 3", "6, 2"})
+    void acknowledgingARequestIsFreeWithoutWorkersToo(int revision, int messagesPerWrite) {
+        RunResult result = run(
+                4,
+                AT_LEADER + ", replication: {workerThreads: false}",
+                "costs: {receiveMessage: 200us, sendMessage: 200us}",
+                "disk: {fsync: 5ms}",
+                writers(600, "256B"),
+                "runtimeRevision: " + revision);
+
+        assertThat(result.operationsPerSecond() * messagesPerWrite).isBetween(4300.0, 5100.0);
+    }
+
     @Test
     void allServersMustUseTheSameThreads() {
         assertThatThrownBy(

@@ -156,12 +156,15 @@ record WiredSimulation(
         return simulation.cpuNanos(replica) + (cores == null ? 0 : cores.wakeUpNanos(replica));
     }
 
-    /** A scenario with a {@code process} models a run on real threads, where a replica has no workers. */
+    /** A scenario with a {@code process} models a run on real threads, where a replica has no workers and pays for every message. */
     private static void addWorkers(Scenario scenario, Simulation simulation) {
         if (scenario.process() == null
                 && Protocols.named(scenario.protocol()) instanceof WorkerPlan.Provider provider) {
             provider.workers(scenario.options())
                     .ifPresent(plan -> simulation.hooks().addWorkers(scenario.nodes(), plan));
+            if (RuntimeFeature.FREE_TRANSPORT_ACKNOWLEDGMENTS.isIn(scenario.effectiveRevision())) {
+                simulation.hooks().sendWithoutCost(provider.transportAcknowledgment());
+            }
         }
     }
 
