@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import java.util.function.Function;
 import dev.lockstep.calibration.fit.Benchmark;
 import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.calibration.input.BenchmarkPoint.Operation;
@@ -14,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a fit to benchmark results, and the commands that collect such results. */
+/** Formats a fit to benchmark results. */
 @Internal
 public final class FitReport {
 
@@ -23,27 +24,11 @@ public final class FitReport {
 
     private FitReport() {}
 
-    /** Returns the commands of etcd's {@code benchmark} for the four most useful points. */
-    public static List<String> essentialCommands() {
-        return Benchmark.essential(3).stream().map(FitReport::command).toList();
-    }
-
-    private static String command(Benchmark benchmark) {
-        int total = benchmark.hasLargeValues() ? 200 : benchmark.clients() == 1 ? 5_000 : 200_000;
-        String start = "benchmark --endpoints=$ENDPOINTS --target-leader --conns=" + Math.min(100, benchmark.clients())
-                + " --clients=" + benchmark.clients();
-        return start
-                + (benchmark.operation() == Operation.WRITE
-                        ? " put --val-size=" + benchmark.valueBytes()
-                        : " range foo --consistency=s")
-                + " --total=" + total;
-    }
-
     /** Returns the report, which ends with its warnings. */
     public static String of(FitResult result) {
-        List<String> parts = new ArrayList<>(List.of(parameters(result), fitted(result)));
+        List<String> parts = new ArrayList<>(List.of(parameters(result), points("fitted", result.fitted(), "if left out", point -> factor(point.leaveOneOutError()))));
         if (!result.heldOut().isEmpty()) {
-            parts.add(heldOut(result));
+            parts.add(points("held out", result.heldOut(), "range of fits", point -> range(point.simulated(), 1)));
         }
         if (!result.unmeasured().isEmpty()) {
             TextTable table = new TextTable()
@@ -78,38 +63,10 @@ public final class FitReport {
         return table.toString();
     }
 
-    private static String fitted(FitResult result) {
-        TextTable table = new TextTable()
-                .text("fitted, operations/s")
-                .figures("measured")
-                .figures("simulated")
-                .figures("error")
-                .figures("if left out");
-        for (FitResult.Point point : result.fitted()) {
-            table.row(
-                    point.benchmark().description(),
-                    measured(point),
-                    number(point.simulated().best()),
-                    factor(point.error()),
-                    factor(point.leaveOneOutError()));
-        }
-        return table.toString();
-    }
-
-    private static String heldOut(FitResult result) {
-        TextTable table = new TextTable()
-                .text("held out, operations/s")
-                .figures("measured")
-                .figures("predicted")
-                .figures("range of fits")
-                .figures("error");
-        for (FitResult.Point point : result.heldOut()) {
-            table.row(
-                    point.benchmark().description(),
-                    measured(point),
-                    number(point.simulated().best()),
-                    range(point.simulated(), 1),
-                    factor(point.error()));
+    private static String points(String use, List<FitResult.Point> points, String lastHeading, Function<FitResult.Point, String> lastCell) {
+        TextTable table = new TextTable().text(use + ", operations/s").figures("measured", "simulated", "error", lastHeading);
+        for (FitResult.Point point : points) {
+            table.row(point.benchmark().description(), measured(point), number(point.simulated().best()), factor(point.error()), lastCell.apply(point));
         }
         return table.toString();
     }
@@ -119,8 +76,9 @@ public final class FitReport {
         List<FitResult.Point> exact = withoutLowerBounds(result.fitted());
         lines.add("error        leave-one-out: "
                 + errors(exact, point -> Objects.requireNonNull(point.leaveOneOutError())));
-        if (exact.size() <= FEW_POINTS) {
-            lines.add("             With " + exact.size()
+        long distinct = exact.stream().map(FitResult.Point::benchmark).distinct().count();
+        if (distinct <= FEW_POINTS) {
+            lines.add("             With " + distinct
                     + " points, each is the main evidence for some cost, so this mostly rates the initial guesses.");
             lines.add("             To test the model, measure another point and mark it held-out.");
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.calibration.input.BenchmarkCommands;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.calibration.CalibrationFailedException;
@@ -166,11 +167,11 @@ public final class CalibrateCommand extends Subcommand {
             throw new InvalidInputException("--measurements is missing, must name the benchmark results for " + system
                     + "; to measure this machine, name a protocol");
         }
-        List<String> commands = FitReport.essentialCommands();
+        List<String> commands = BenchmarkCommands.text().lines().filter(line -> !line.startsWith("#")).toList();
         session.print(() -> Map.of("commands", commands), out -> {
             out.println(
-                    "Run etcd's benchmark tool on a test cluster, with all client URLs in ENDPOINTS. It writes about 300 MB.\n");
-            commands.forEach(command -> out.println("  " + command));
+                    "Run etcd's benchmark tool on a test cluster. It writes about 330 MB.\n");
+            out.print(BenchmarkCommands.text().indent(2));
             out.println(
                     "\nSave each command with its output in a file. Add a ping between members if they are far apart. Then:\n");
             out.println("  "

@@ -31,12 +31,12 @@ public record Benchmark(
                 point.readFraction());
     }
 
-    /** Returns the benchmarks that determine fsync, the cost per request, the delay and the cost per byte. */
+    /** Returns the benchmarks that determine the delay, fsync, the cost per request and the cost per byte. */
     public static List<Benchmark> essential(int members) {
         return List.of(
+                pure(members, Operation.SERIALIZABLE, Target.LEADER, 1, SMALL_BYTES),
                 pure(members, Operation.WRITE, Target.LEADER, 1, SMALL_BYTES),
                 pure(members, Operation.WRITE, Target.LEADER, MANY_CLIENTS, SMALL_BYTES),
-                pure(members, Operation.SERIALIZABLE, Target.LEADER, 1, SMALL_BYTES),
                 pure(members, Operation.WRITE, Target.LEADER, 1, LARGE_BYTES));
     }
 
@@ -78,7 +78,7 @@ public record Benchmark(
             case WRITE -> "writer";
             case LINEARIZABLE -> "linearizable reader";
             case SERIALIZABLE -> "serializable reader";
-            case MIXED -> "mixed client";
+            case MIXED -> "client";
         };
         String place = switch (target) {
             case LEADER -> "the leader of " + members;
@@ -87,10 +87,11 @@ public record Benchmark(
         };
         return String.format(
                 Locale.ROOT,
-                "%,d %s%s of %,d B on %s",
+                "%,d %s%s%s of %,d B on %s",
                 clients,
                 client,
                 clients == 1 ? "" : "s",
+ operation == Operation.MIXED ? " (" + Math.round(100 * readFraction) + "% reads)" : "",
                 valueBytes,
                 members == 1 ? "1 member" : place);
     }

@@ -41,7 +41,6 @@ public final class CostFitter {
     private static final double AGREEMENT = 1.25;
 
     private static final double MIN_INFLUENCE = 0.1;
-    private static final double SATURATED_INFLUENCE = 0.6;
 
     /** The operations that the long runs of a list of points share. */
     private static final int LONG_OPERATIONS = 240_000;
@@ -98,7 +97,7 @@ public final class CostFitter {
         steps.accept("estimating the errors");
         boolean isVerified = cheap.equals(input.fitted) && best.parameters().equals(first.parameters());
         List<String> doubts = new ArrayList<>(isVerified ? problems : verify(input.fitted, best));
-        if (!saturatesCpu(best)) {
+        if (!best.saturatesCpu()) {
             doubts.add(
                     "no point shows the limit of the CPU, so capacity is a guess and may be outside the range; measure with more clients");
         }
@@ -158,7 +157,7 @@ public final class CostFitter {
     /** Returns distinct fits, the best first. That is the central one, unless another is clearly better. */
     private List<Fit> equallyGood(Fit central) {
         List<Assumption> assumptions = new ArrayList<>(Assumption.ALTERNATIVES);
-        if (!saturatesCpu(central)) {
+        if (!central.saturatesCpu()) {
             assumptions.add(Assumption.SPARE_CPU);
         }
         List<Fit> all = new ArrayList<>(List.of(central));
@@ -179,10 +178,6 @@ public final class CostFitter {
             }
         }
         return distinct;
-    }
-
-    private static boolean saturatesCpu(Fit fit) {
-        return fit.influence(Parameter::isCpuPerRequest) >= SATURATED_INFLUENCE;
     }
 
     /** Returns phrases such as "higher apply": increases first, and among them the costs per request. */

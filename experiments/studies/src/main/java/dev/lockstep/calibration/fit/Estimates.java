@@ -30,9 +30,9 @@ final class Estimates {
     private final List<BenchmarkPoint> points;
     private final Parameters floors;
 
-    /** Creates estimates that exceed the floors. */
+    /** Creates estimates that exceed the floors. Ignores lower bounds, which measure the load generator. */
     Estimates(List<BenchmarkPoint> points, Parameters floors) {
-        this.points = points;
+        this.points = points.stream().filter(point -> !point.isLowerBound()).toList();
         this.floors = floors;
     }
 
@@ -87,8 +87,7 @@ final class Estimates {
 
     private OptionalDouble perByte(double smallWrite) {
         return points.stream()
-                .filter(point -> !point.isLowerBound()
-                        && Benchmark.of(point).hasLargeValues()
+                .filter(point -> Benchmark.of(point).hasLargeValues()
                         && Benchmark.of(point).writes())
                 .mapToDouble(point -> remainder(cycle(point), smallWrite) / point.clients() / point.valueBytes())
                 .average();
@@ -101,8 +100,7 @@ final class Estimates {
     private OptionalDouble fastest(Predicate<Benchmark> filter) {
         return points.stream()
                 .filter(point -> filter.test(Benchmark.of(point)))
-                .min(Comparator.comparing(BenchmarkPoint::isLowerBound)
-                        .thenComparing(point -> point.members() == 1)
+                .min(Comparator.comparing((BenchmarkPoint point) -> point.members() == 1)
                         .thenComparingDouble(Estimates::cycle))
                 .stream()
                 .mapToDouble(Estimates::cycle)

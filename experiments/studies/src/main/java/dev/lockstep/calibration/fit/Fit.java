@@ -12,6 +12,8 @@ import java.util.stream.Stream;
  */
 record Fit(Assumption assumption, Parameters parameters, List<Residual> residuals) {
 
+    private static final double SATURATED_INFLUENCE = 0.6;
+
     /**
      * The mismatch at one point.
      *
@@ -54,12 +56,21 @@ record Fit(Assumption assumption, Parameters parameters, List<Residual> residual
                         .toList());
     }
 
+    /** Returns whether the CPU limits some point with many clients. A single client cannot tell CPU time from delay. */
+    boolean saturatesCpu() {
+        return only(Benchmark::isConcurrent).influence(Parameter::isCpuPerRequest) >= SATURATED_INFLUENCE;
+    }
+
     Fit without(Benchmark benchmark) {
+        return only(other -> !other.equals(benchmark));
+    }
+
+    private Fit only(Predicate<Benchmark> isKept) {
         return new Fit(
                 assumption,
                 parameters,
                 residuals.stream()
-                        .filter(residual -> !Benchmark.of(residual.point).equals(benchmark))
+                        .filter(residual -> isKept.test(Benchmark.of(residual.point)))
                         .toList());
     }
 

@@ -50,6 +50,11 @@ final class FitInput {
             default -> 0;
         });
         requireEnough(roundTrip > 0 && fsync > 0 ? MIN_POINTS - 1 : MIN_POINTS);
+        for (BenchmarkPoint point : heldOut) {
+            if (fitted.stream().anyMatch(other -> !other.isLowerBound() && Benchmark.of(other).equals(Benchmark.of(point)))) {
+                warnings.add(point.source() + ": this held-out point repeats a fitted benchmark, so it tests no prediction");
+            }
+        }
         if (!scenarios.attachesClients()
                 && measurements.points().stream().anyMatch(point -> point.target() == Target.ALL)) {
             warnings.add("the clients of " + base.protocol()

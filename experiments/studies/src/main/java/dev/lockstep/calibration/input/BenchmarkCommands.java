@@ -8,8 +8,7 @@ public final class BenchmarkCommands {
     /** Returns shell commands. {@link Measurements} reads a transcript of them and their output. */
     public static String text() {
         return """
-                # Save the commands and their output in one file.
-                # Use a test cluster: this writes about 400 MB. List every member:
+                # The client URLs of all members
                 ENDPOINTS=HOST1:2379,HOST2:2379,HOST3:2379
                 etcdctl --endpoints=$ENDPOINTS endpoint status --cluster
                 # One serializable reader: network delay

@@ -61,6 +61,39 @@ class CostFitterTest {
     }
 
     @Test
+    void rateLimitsDoNotAffectTheEstimates() {
+        List<BenchmarkPoint> exact = table("fit,3,write,leader,1,256,500\nfit,3,write,all,500,256,20000").points();
+        List<BenchmarkPoint> all = new ArrayList<>(exact);
+        all.add(new BenchmarkPoint(3, Operation.WRITE, Target.LEADER, 50, 1024, 150, null, true, false, "perf"));
+        all.add(new BenchmarkPoint(3, Operation.SERIALIZABLE, Target.LEADER, 1, 8, 10, null, true, false, "rate"));
+        Parameters floors = Parameters.of(parameter -> 0);
+
+        assertThat(new Estimates(all, floors).under(Assumption.CENTRAL)).isEqualTo(new Estimates(exact, floors).under(Assumption.CENTRAL));
+    }
+
+    @Test
+    void onlyManyClientsShowTheLimitOfTheCpu() {
+        Parameters apply = Parameters.of(parameter -> parameter == Parameter.APPLY ? 1 : 0);
+
+        assertThat(table(LONE + BUSY).points())
+                .map(point -> new Fit.Residual(point, 0, new Response(0, apply)))
+                .map(residual -> new Fit(Assumption.CENTRAL, apply, List.of(residual)).saturatesCpu())
+                .containsExactly(false, false, true);
+    }
+
+    @Test
+    void aHeldOutRepeatOfAFittedBenchmarkIsFlagged() {
+        assertThat(input(ETCD, table(LONE + BUSY + BUSY.replace("fit", "held-out"))).warnings)
+                .anyMatch(warning -> warning.startsWith("t.csv:5: this held-out point repeats"));
+    }
+
+    @Test
+    void aMixIsDescribedWithItsReads() {
+        assertThat(new Benchmark(3, Operation.MIXED, Target.ALL, 8, 100, 0.95).description())
+                .isEqualTo("8 clients (95% reads) of 100 B on all 3 members");
+    }
+
+    @Test
     void aFitCanBeCancelled() {
         assertThatThrownBy(() -> CostFitter.fit(ETCD, table(LONE + BUSY), step -> {}, () -> true))
                 .isInstanceOf(CancellationException.class);
