@@ -20,6 +20,7 @@ final class ClusterState {
     private static final Pattern STATUS = Pattern.compile(
             "^(?:\\| )?(\\S+:\\d+) ?[,|] \\p{XDigit}+ ?[,|] \\d+\\.\\d.*?[,|] (true|false) ?[,|] (true)?");
 
+    private static final String YCSB_ENDPOINTS = "etcd.endpoints";
     private static final int ASSUMED_VALUE_BYTES = 256;
 
     private final @Nullable Integer defaultMembers;
@@ -105,13 +106,14 @@ final class ClusterState {
         }
         List<String> endpoints = endpoints(command);
         int used = Math.min(connections, endpoints.size());
-        Target role = command.tool() == Tool.YCSB ? null : roles.get(endpoints.get(0));
+        boolean isUnlisted = command.tool() == Tool.YCSB && !command.isSet(YCSB_ENDPOINTS);
+ Target role = isUnlisted ? null : roles.get(endpoints.get(0));
         if (used >= members) {
             return Target.ALL;
         } else if (used == 1 && role != null) {
             return role;
         }
-        boolean isSpread = used > 1 || command.tool() == Tool.YCSB;
+        boolean isSpread = used > 1 || isUnlisted;
         boolean namesFollower = command.line().text().toLowerCase(Locale.ROOT).contains("follower");
         Target assumed = isSpread ? Target.ALL : namesFollower ? Target.FOLLOWER : Target.LEADER;
         assume(command, "target=" + assumed.name().toLowerCase(Locale.ROOT), "target=leader|follower|all");
@@ -145,7 +147,7 @@ final class ClusterState {
     }
 
     private static List<String> endpoints(Command command) {
-        String listed = String.join(",", command.values("--endpoints"));
+        String listed = String.join(",", command.values(command.tool() == Tool.YCSB ? YCSB_ENDPOINTS : "--endpoints"));
         return Stream.of((listed.isEmpty() ? "127.0.0.1:2379" : listed).split(",", -1))
                 .map(ClusterState::address)
                 .distinct()

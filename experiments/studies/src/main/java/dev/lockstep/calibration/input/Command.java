@@ -61,6 +61,19 @@ record Command(Line line, Tool tool, List<String> words, Map<String, String> ann
         return !value(name, "false").matches("(?i)false|f|0");
     }
 
+    boolean isHeldOut() {
+        String use = annotations.getOrDefault("use", "fit");
+        if (!use.matches("(?i)fit|held-out")) {
+            throw line.invalid("use=" + use + " must be fit or held-out");
+        }
+        return !use.equalsIgnoreCase("fit");
+    }
+
+    /** Returns whether anything but comments and assignments follows. */
+    boolean hasOutput() {
+        return output.stream().anyMatch(one -> !one.text().matches("|#.*|(export )?\\w+=.*"));
+    }
+
     /** Returns the words that are neither flags nor their values. */
     List<String> operands() {
         List<String> operands = new ArrayList<>();

@@ -14,15 +14,13 @@ import java.util.regex.Pattern;
 final class CommandScanner {
 
     private static final Pattern PROMPT = Pattern.compile("^(?:(?:\\S*|\\[[^]]*])\\$|(?:\\S+:\\S+|\\[[^]]*])#) ");
-    private static final Pattern CONTINUATION = Pattern.compile("^(> )?--[a-z]");
+    private static final Pattern CONTINUATION = Pattern.compile("^--[a-z]");
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*+\"|'[^']*+'|[^ \"';|]++)++|[;|]");
     private static final Pattern END = Pattern.compile("[;|]|&&|[12&]?>.*|<|#.*");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?<!\\S)([A-Za-z_]\\w*+)=(\"[^\"]*\"|'[^']*'|[^ ;]*)");
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\w+|\\{\\w+})");
     private static final Pattern ANNOTATION =
-            Pattern.compile("(?i)(?<![\\w-])(members|target|value_bytes) ?[=:] ?([^ ,;]+)");
-    /** The prefix with which YCSB prints its arguments. */
-    private static final String YCSB_ECHO = "Command line: ";
+            Pattern.compile("(?i)(?<![\\w.-]|-p )(members|target|value_bytes|use(?= ?=|: ?held)) ?[=:] ?([^ ,;]+)");
 
     private static final int MAX_VARIABLE_LENGTH = 10_000;
 
@@ -47,7 +45,7 @@ final class CommandScanner {
                     break;
                 }
                 text.append(lines.get(next).has(CONTINUATION) ? " " : "");
-                text.append(lines.get(next++).text().replaceFirst("^> ", ""));
+                text.append(lines.get(next++).text());
             }
             scanner.read(new Line(first.source(), text.toString()));
         }
@@ -56,13 +54,13 @@ final class CommandScanner {
 
     private void read(Line line) {
         String text = line.text();
-        if (text.contains("#")) {
+        String typed = PROMPT.matcher(text).replaceFirst("");
+        if (typed.contains("#")) {
             ANNOTATION
-                    .matcher(text.substring(text.indexOf('#')))
+                    .matcher(typed.substring(typed.indexOf('#')))
                     .results()
                     .forEach(match -> annotations.put(match.group(1).toLowerCase(Locale.ROOT), match.group(2)));
         }
-        Command current = commands.get(commands.size() - 1);
         int before = commands.size();
         for (String statement : text.split("; |&& ", -1)) {
             readStatement(line, statement);
@@ -70,15 +68,24 @@ final class CommandScanner {
         if (commands.size() > before) {
             return;
         }
-        if (text.startsWith(YCSB_ECHO)
-                && (current.tool() != Tool.YCSB
-                        || current.output().stream().anyMatch(one -> one.has(YcsbReport.START)))) {
-            start(line, Tool.YCSB, text.substring(YCSB_ECHO.length()));
-        } else if (line.has(PROMPT)) {
+        if (line.has(PROMPT)) {
             start(line, Tool.OTHER, "");
-        } else {
-            current.output().add(line);
+            return;
         }
+        if (line.has(YcsbReport.ECHO) && !awaitsYcsbReport()) {
+            start(line, Tool.YCSB, "");
+        }
+        commands.get(commands.size() - 1).output().add(line);
+    }
+
+    /** Returns whether the last block of YCSB commands has fewer reports than commands so far. */
+    private boolean awaitsYcsbReport() {
+        int last = commands.size() - 1;
+        int before = last;
+        while (commands.get(before).tool() == Tool.YCSB && (before == last || !commands.get(before).hasOutput())) {
+            before--;
+        }
+        return commands.get(last).output().stream().filter(line -> line.has(YcsbSummary.START)).count() < last - before;
     }
 
     private void readStatement(Line line, String statement) {

@@ -51,7 +51,7 @@ record EtcdReport(Command command, List<Line> lines, ClusterState cluster, Measu
                 throughput,
                 latency(),
                 collector.checkRateLimit(source(), throughput, command.integer("--rate", 0)),
-                false,
+                command.isHeldOut(),
                 source()));
     }
 
@@ -86,7 +86,7 @@ record EtcdReport(Command command, List<Line> lines, ClusterState cluster, Measu
                         line.number("Throughput", result.group(2)),
                         null,
                         isPass,
-                        false,
+                        command.isHeldOut(),
                         source()));
             }
         }

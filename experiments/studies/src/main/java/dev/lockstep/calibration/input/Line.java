@@ -20,12 +20,12 @@ record Line(String source, String text) {
             Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|\\e][^\\a\\e]*\\a|[\\r\\uFEFF\\u200B]");
     private static final double MAX_NUMBER = 1e15;
 
-    /** Splits text, without terminal codes and repeated spaces. A progress bar's carriage return starts no line. */
+    /** Splits text, without terminal codes, leading {@code >} and repeated spaces. A progress bar's carriage return starts no line. */
     static List<Line> split(String name, String text) {
         List<Line> lines = new ArrayList<>();
         for (String line : text.split(text.strip().contains("\n") ? "\n" : "\r", -1)) {
             String plain = TERMINAL_CODES.matcher(line).replaceAll("").replaceAll("\\h+", " ");
-            lines.add(new Line(name + ":" + (lines.size() + 1), plain.strip()));
+            lines.add(new Line(name + ":" + (lines.size() + 1), plain.replaceFirst("^[> ]+", "").strip()));
         }
         return lines;
     }

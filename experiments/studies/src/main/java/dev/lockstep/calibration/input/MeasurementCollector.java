@@ -24,6 +24,7 @@ final class MeasurementCollector {
     private static final double IMPOSSIBLE = 2;
 
     private static final double MAX_FAILED_FRACTION = 0.01;
+    private static final Duration MIN_FSYNC = Duration.ofNanos(5_000);
 
     private final List<BenchmarkPoint> points = new ArrayList<>();
     private final List<Duration> roundTrips = new ArrayList<>();
@@ -61,8 +62,13 @@ final class MeasurementCollector {
         roundTrips.add(mean);
     }
 
-    void addFsync(Duration mean) {
-        fsyncs.add(mean);
+    void addFsync(String source, Duration mean) {
+        if (mean.compareTo(MIN_FSYNC) < 0) {
+            warn(source, "not used, because a sync of " + DurationText.format(mean)
+                    + " did not wait for a disk; use --ioengine=sync without --direct, on the disk of the log");
+        } else {
+            fsyncs.add(mean);
+        }
     }
 
     void warn(String source, String message) {

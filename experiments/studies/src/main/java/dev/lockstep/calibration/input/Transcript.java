@@ -1,5 +1,6 @@
 package dev.lockstep.calibration.input;
 
+import java.util.function.BiConsumer;
 import dev.lockstep.calibration.input.Command.Tool;
 import dev.lockstep.data.InvalidInputException;
 import java.time.Duration;
@@ -15,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class Transcript {
 
     private static final Pattern PING =
-            Pattern.compile("^(?:rtt|round-trip) min/avg/max\\S* = [^/]+/(?<mean>[^/]+)/\\S+ (?<unit>\\p{L}+)");
-    private static final Pattern PING_START = Pattern.compile("^PING6?[ (]|^Pinging ");
+            Pattern.compile("\\b(?:rtt|round-trip) min/avg/max\\S* = [^/]+/(?<mean>[^/]+)/\\S+ (?<unit>\\p{L}+)");
+    private static final Pattern PING_START = Pattern.compile("^PING6?[ (]|^Pinging |^Approximate round trip times");
     private static final Pattern LOSS = Pattern.compile(", (?!0(\\.0+)?%)([\\d.,]+% packet loss)");
-    private static final Pattern FIO = Pattern.compile("^sync \\((?<unit>\\w+)\\):.* avg= ?(?<mean>\\S+),");
+    private static final Pattern FIO = Pattern.compile("\\bsync \\((?<unit>\\w+)\\):.* avg= ?(?<mean>\\S+),");
     private static final Pattern FIO_START = Pattern.compile("^\\S+: \\(groupid=|^\"fio version\"");
     /** Matches the lines that can only precede the throughput of a report. */
-    private static final Pattern HEAD = Pattern.compile("^(bench with |Summary:|Average:)|FAIL: too many errors");
+    private static final Pattern HEAD = Pattern.compile("^(bench with |Summary:|Average:|\\[OVERALL], ?RunTime)|FAIL: too many errors|" + YcsbReport.ECHO.pattern());
 
     private final ClusterState cluster;
     private final MeasurementCollector collector;
@@ -45,7 +46,7 @@ final class Transcript {
         Transcript transcript = new Transcript(new ClusterState(commands, members, collector), collector);
         commands.forEach(transcript::readOutput);
         transcript.pending.forEach(transcript::warnOfNoResult);
-        transcript.readMeans(lines, PING_START, PING, collector::addRoundTrip, "ping printed no min/avg/max summary");
+        transcript.readMeans(lines, PING_START, PING, (source, mean) -> collector.addRoundTrip(mean), "ping printed no min/avg/max summary; use the ping of Linux or macOS");
         transcript.readMeans(
                 lines,
                 FIO_START,
@@ -67,7 +68,7 @@ final class Transcript {
                 || (tool == Tool.ETCDCTL && command.words().contains("perf"))) {
             pending.add(command);
         } else if ((tool == Tool.PING || tool == Tool.FIO)
-                && hasOutput(command)
+                && command.hasOutput()
                 && command.output().stream().noneMatch(Transcript::isOutput)) {
             warnOfNoResult(command);
         }
@@ -79,7 +80,7 @@ final class Transcript {
         }
         if (!results.isEmpty()) {
             pair(command, results);
-        } else if (hasOutput(command)) {
+        } else if (command.hasOutput()) {
             pending.forEach(this::warnOfNoResult);
             pending.clear();
         }
@@ -139,9 +140,9 @@ final class Transcript {
     }
 
     /** Reads the results of a tool whose command is irrelevant, and warns of each run that has none. */
-    private void readMeans(List<Line> lines, Pattern start, Pattern result, Consumer<Duration> sink, String missing) {
+    private void readMeans(List<Line> lines, Pattern start, Pattern result, BiConsumer<String, Duration> sink, String missing) {
         List<Line> found = lines.stream()
-                .filter(line -> line.has(start) || line.has(result))
+                .filter(line -> !line.text().startsWith("#") && (line.has(start) || line.has(result)))
                 .toList();
         for (int i = 0; i < found.size(); i++) {
             Line line = found.get(i);
@@ -152,7 +153,7 @@ final class Transcript {
                 if (mean.isZero()) {
                     throw line.invalid("avg=" + match.group("mean") + " must be positive");
                 }
-                sink.accept(mean);
+                sink.accept(line.source(), mean);
             } else if (i + 1 == found.size() || !found.get(i + 1).has(result)) {
                 collector.warn(line.source(), "not used, because " + missing);
             }
@@ -168,16 +169,12 @@ final class Transcript {
                         + (hasFailed ? "all requests failed" : "no result in a known format follows the command"));
     }
 
-    private static boolean hasOutput(Command command) {
-        return command.output().stream().anyMatch(line -> !line.text().matches("|#.*|(export )?\\w+=.*"));
-    }
-
     /** Returns the tool that prints its throughput in this form, or null for other lines. */
     private static @Nullable Tool toolOf(Line line) {
         if (line.has(EtcdReport.THROUGHPUT)) {
             return Tool.BENCHMARK;
         }
-        return line.has(EtcdReport.PERF) ? Tool.ETCDCTL : line.has(YcsbReport.START) ? Tool.YCSB : null;
+        return line.has(EtcdReport.PERF) ? Tool.ETCDCTL : line.has(YcsbSummary.START) ? Tool.YCSB : null;
     }
 
     private static InvalidInputException withoutCommand(Line result) {

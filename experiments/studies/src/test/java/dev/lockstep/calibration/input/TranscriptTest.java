@@ -35,6 +35,17 @@ final class TranscriptTest {
             [UPDATE], Operations, 250
             [UPDATE], AverageLatency(us), 5000.0
             """;
+    private static final String GO_YCSB = """
+            ***************** properties *****************
+            "threadcount"="8"
+            "etcd.endpoints"="a:2379"
+            **********************************************
+            READ   - Takes(s): 1.0, Count: 900, OPS: 900.0, Avg(us): 7000, Min(us): 1
+            Run finished, takes 2.01s
+            READ   - Takes(s): 2.0, Count: 6000, OPS: 3000.0, Avg(us): 1000, Min(us): 1
+            TOTAL  - Takes(s): 2.0, Count: 8000, OPS: 4000.0, Avg(us): 2000, Min(us): 1
+            UPDATE - Takes(s): 2.0, Count: 2000, OPS: 1000.0, Avg(us): 5000, Min(us): 1
+            """;
     private static final String FIO = """
             wal: (groupid=0, jobs=1): err= 0: pid=7
                 clat (usec): min=3, max=90, avg= 9.50, stdev= 4.00
@@ -159,6 +170,7 @@ final class TranscriptTest {
             strings = {
                 "rtt min/avg/max/mdev = 0.100/0.250/0.900/0.050 ms, pipe 2",
                 "round-trip min/avg/max/stddev = 0.100/0.250/0.900/nan ms",
+                "db-0 | rtt min/avg/max/mdev = 0.100/0.250/0.900/0.050 ms",
                 "round-trip min/avg/max = 0,100/0,250/0,900 ms"
             })
     void pingAndFioGiveTheirMeans(String summary) {
@@ -172,7 +184,64 @@ final class TranscriptTest {
     }
 
     @Test
+    void goYcsbGivesItsFinalRowsWithItsProperties() {
+        for (String command : List.of("", "$ go-ycsb run etcd --threads $N\n")) {
+            assertThat(parse(STATUS + command + GO_YCSB + GO_YCSB).points())
+                    .hasSize(2)
+                    .startsWith(new BenchmarkPoint(3, Operation.MIXED, Target.FOLLOWER, 8, 775, 4000, Duration.ofMillis(2), false, false, "t:5", 0.75));
+        }
+    }
+
+    @Test
+    void goYcsbWithoutPropertiesUsesItsCommand() {
+        String text = """
+                go-ycsb run etcd --threads 3 -p etcd.serializable_reads=true -p etcd.endpoints=a,b,c
+                Run finished, takes 2s
+                READ - Takes(s): 2.0, Count: 6000, OPS: 3000.0, Avg(us): 1000
+                """;
+
+        assertThat(shapes(parse(text))).containsExactly("3 SERIALIZABLE ALL 3 1000");
+        assertUnused(text + "UPDATE - Takes(s): 2.0, Count: 9\n", "serializable reads");
+        assertRejected(text + "READ - Takes(s): 1.0, Count: 9\n", "its own command");
+    }
+
+    @Test
+    void ycsbCommandsPastedAsOneBlockKeepTheirOwnReports() {
+        Measurements read = parse("ycsb run db -threads 8\nycsb run db -threads 12\n" + YCSB + YCSB.replace("-threads 8", "-threads 12"));
+
+        assertThat(read.points()).extracting(BenchmarkPoint::clients).containsExactly(8, 12);
+        assertThat(read.warnings()).noneMatch(warning -> warning.contains("not used"));
+    }
+
+    @Test
+    void aRootPromptStartsNoComment() {
+        Measurements read = parse("[root@db ~]# MEMBERS=a,b,c\n# ycsb run db -threads 8 -p target=4000" + YCSB.substring(YCSB.indexOf('\n')));
+
+        assertThat(read.points()).extracting(BenchmarkPoint::isLowerBound).containsExactly(true);
+    }
+
+    @Test
+    void aCommentHoldsOutTheNextBenchmark() {
+        assertThat(parse("# use=held-out\n" + PUT + PUT + "# use=held-out\n" + YCSB).points())
+                .extracting(BenchmarkPoint::isHeldOut)
+                .containsExactly(true, false, true);
+        assertRejected("# use=test\n" + PUT, "must be fit or held-out");
+    }
+
+    @Test
+    void quotedOutputIsRead() {
+        assertThat(parse((YCSB + FIO).replaceAll("(?m)^", "> "))).isEqualTo(parse(YCSB + FIO));
+    }
+
+    @Test
     void unusedInputIsReported() {
+        assertUnused(YCSB.substring(0, YCSB.indexOf("[UPDATE]")), "only 750 of 1000");
+        assertUnused(GO_YCSB.substring(0, GO_YCSB.indexOf("UPDATE")), "only 6000 of 8000");
+        assertUnused(YCSB + "[UPDATE], Return=BATCHED_OK, 240\n", "single records");
+        assertUnused(GO_YCSB + "READ_MODIFY_WRITE - Takes(s): 2.0, Count: 2000\n", "only READ");
+        assertUnused(GO_YCSB + "UPDATE_ERROR - Takes(s): 2.0, Count: 500\n", "500 of 8500");
+        assertUnused(FIO.replace("msec", "nsec"), "did not wait for a disk");
+        assertUnused("Approximate round trip times in milli-seconds:\n", "ping of Linux");
         assertUnused(PUT + "Error distribution:\n  [400]\ttimed out\n", "400 of 10000 requests failed");
         assertUnused("benchmark put\nError distribution:\n  [9]\ttoo large\n", "all requests failed");
         assertUnused("benchmark put\n^C\n", "no result");
@@ -202,12 +271,13 @@ final class TranscriptTest {
         List<String> samples = List.of(
                 STATUS + "# members=3 value_bytes=9\nN=2\nbenchmark range k --clients $N" + report(2) + PUT,
                 YCSB,
+ GO_YCSB,
                 FIO + "etcdctl check perf --load=m\nPASS: Throughput is 990 writes/s\nrtt min/avg/max = 1/2/3 ms",
                 PointTableTest.HEADER + "3,write,all,10,1kB,5000,2\n5,read,leader,1,8,900/s,1ms\n");
         List<String> insertions =
                 List.of("", "\n", "\r", "\\\n", "\"", "$", "#", ",", "-", " ", "0", "e999", "99999999999", "NaN");
         SplittableRandom random = new SplittableRandom(1);
-        int trials = 600;
+        int trials = 750;
         int accepted = 0;
         for (int trial = 0; trial < trials; trial++) {
             StringBuilder text = new StringBuilder(samples.get(trial % samples.size()));
