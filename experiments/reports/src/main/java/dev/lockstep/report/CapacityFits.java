@@ -77,7 +77,7 @@ public final class CapacityFits {
     }
 
     public FitRange range(CellCapacity cell) {
-        return fits.range(cell.cell(), "capacity", value(cell), other -> value(others.get(other.index())));
+        return fits.range(cell.cell(), FitRangeReport.CAPACITY, value(cell), other -> value(others.get(other.index())));
     }
 
     private static FitRange.Value value(CellCapacity cell) {

@@ -1,25 +1,34 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FitRange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The ranges over equally good fits and their limits, as text, JSON and part of a page. It is empty without fitted costs. */
 final class FitRangeReport {
+
+    static final String CAPACITY = "capacity";
 
     private final List<Cell> cells;
     private final List<FittedCosts> fits;
@@ -46,7 +55,7 @@ final class FitRangeReport {
     }
 
     Summary summary() {
-        Summary summary = new Summary().results(table());
+        Summary summary = new Summary().results(table(FitRange::metric));
         facts().forEach(fact ->
                 summary.results(RunSummary.fit(RunSummary.labelled(fact.label(), fact.text()), Integer.MAX_VALUE)));
         return summary;
@@ -59,12 +68,47 @@ final class FitRangeReport {
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> blocks = new ArrayList<>(opening);
         blocks.addAll(sections.get(0).blocks());
-        if (!ranges.isEmpty()) {
-            blocks.add(table().toTable());
-        }
-        blocks.add(new Facts(facts()));
+        int verdicts = (int) sections.get(0).blocks().stream()
+                .takeWhile(Verdict.class::isInstance)
+                .count();
+        blocks.add(opening.size() + verdicts, new Prose(caveat()));
         sections.set(0, new Section(sections.get(0).heading(), blocks));
+        List<Block> details = new ArrayList<>(List.of(new Facts(facts())));
+        if (!ranges.isEmpty()) {
+            details.add(0, table(FitRangeReport::title).toTable());
+        }
+        sections.add(1, new Section("Fitted costs", details));
         return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    /** Names the widest range of the first metric, because the intervals over seeds suggest far more precision. */
+    private String caveat() {
+        String widest = ranges.stream()
+                .filter(range -> range.metric().equals(ranges.get(0).metric())
+                        && range.whyAbsent().isEmpty())
+                .max(Comparator.comparingDouble(range -> range.high() - range.low()))
+                .map(range -> " Over equally good fits, " + title(range) + " ranges from " + span(range)
+                        + (varying.isEmpty()
+                                ? ""
+                                : varying.stream()
+                                        .map(axis -> axis.path() + "="
+                                                + range.cell().parameters().getOrDefault(axis.path(), ""))
+                                        .collect(Collectors.joining(", ", " at ", "")))
+                        + ".")
+                .orElse("");
+        return "Results are for the best fit of the costs; their intervals and bands cover only the seeds." + widest
+                + " See Fitted costs below.";
+    }
+
+    private static String title(FitRange range) {
+        return range.metric().equals(CAPACITY)
+                ? CAPACITY + " (op/s)"
+                : MetricLabel.of(MetricRegistry.of(range.cell().scenario()), range.metric())
+                        .title();
+    }
+
+    private static String span(FitRange range) {
+        return number(range.low()) + " to " + (range.isOpenEnded() ? "above " : "") + number(range.high());
     }
 
     Map<String, Object> fields() {
@@ -110,7 +154,7 @@ final class FitRangeReport {
         return json;
     }
 
-    private TextTable table() {
+    private TextTable table(Function<FitRange, String> name) {
         TextTable table = new TextTable();
         varying.forEach(axis -> table.text(axis.path()));
         table.text("metric").figures("best fit", "range over fits");
@@ -118,12 +162,9 @@ final class FitRangeReport {
             List<String> row = new ArrayList<>();
             varying.forEach(axis -> row.add(range.cell().parameters().getOrDefault(axis.path(), "")));
             Estimate best = range.best();
-            row.add(range.metric());
+            row.add(name.apply(range));
             row.add(best == null ? ReportNumbers.NONE : best.meanText(FitRangeReport::number));
-            row.add(range.whyAbsent()
-                    .map(reason -> "none: " + reason)
-                    .orElseGet(() -> number(range.low()) + " to " + (range.isOpenEnded() ? "above " : "")
-                            + number(range.high())));
+            row.add(range.whyAbsent().map(reason -> "none: " + reason).orElseGet(() -> span(range)));
             table.row(row.toArray(new String[0]));
         }
         return table;

@@ -1,9 +1,6 @@
 package dev.lockstep.report;
 
-import java.util.function.Function;
-import dev.lockstep.calibration.fit.Benchmark;
 import dev.lockstep.calibration.fit.FitResult;
-import dev.lockstep.calibration.input.BenchmarkPoint.Operation;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import java.util.ArrayList;
@@ -11,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,9 @@ public final class FitReport {
 
     /** Returns the report, which ends with its warnings. */
     public static String of(FitResult result) {
-        List<String> parts = new ArrayList<>(List.of(parameters(result), points("fitted", result.fitted(), "if left out", point -> factor(point.leaveOneOutError()))));
+        List<String> parts = new ArrayList<>(List.of(
+                parameters(result),
+                points("fitted", result.fitted(), "if left out", point -> factor(point.leaveOneOutError()))));
         if (!result.heldOut().isEmpty()) {
             parts.add(points("held out", result.heldOut(), "range of fits", point -> range(point.simulated(), 1)));
         }
@@ -63,10 +63,17 @@ public final class FitReport {
         return table.toString();
     }
 
-    private static String points(String use, List<FitResult.Point> points, String lastHeading, Function<FitResult.Point, String> lastCell) {
-        TextTable table = new TextTable().text(use + ", operations/s").figures("measured", "simulated", "error", lastHeading);
+    private static String points(
+            String use, List<FitResult.Point> points, String lastHeading, Function<FitResult.Point, String> lastCell) {
+        TextTable table =
+                new TextTable().text(use + ", operations/s").figures("measured", "simulated", "error", lastHeading);
         for (FitResult.Point point : points) {
-            table.row(point.benchmark().description(), measured(point), number(point.simulated().best()), factor(point.error()), lastCell.apply(point));
+            table.row(
+                    point.benchmark().description(),
+                    measured(point),
+                    number(point.simulated().best()),
+                    factor(point.error()),
+                    lastCell.apply(point));
         }
         return table.toString();
     }
@@ -76,7 +83,8 @@ public final class FitReport {
         List<FitResult.Point> exact = withoutLowerBounds(result.fitted());
         lines.add("error        leave-one-out: "
                 + errors(exact, point -> Objects.requireNonNull(point.leaveOneOutError())));
-        long distinct = exact.stream().map(FitResult.Point::benchmark).distinct().count();
+        long distinct =
+                exact.stream().map(FitResult.Point::benchmark).distinct().count();
         if (distinct <= FEW_POINTS) {
             lines.add("             With " + distinct
                     + " points, each is the main evidence for some cost, so this mostly rates the initial guesses.");

@@ -1,12 +1,12 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.calibration.input.BenchmarkCommands;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.calibration.CalibrationFailedException;
 import dev.lockstep.calibration.Calibrator;
 import dev.lockstep.calibration.fit.CostFitter;
 import dev.lockstep.calibration.fit.FitResult;
+import dev.lockstep.calibration.input.BenchmarkCommands;
 import dev.lockstep.calibration.input.Measurements;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -167,10 +167,12 @@ public final class CalibrateCommand extends Subcommand {
             throw new InvalidInputException("--measurements is missing, must name the benchmark results for " + system
                     + "; to measure this machine, name a protocol");
         }
-        List<String> commands = BenchmarkCommands.text().lines().filter(line -> !line.startsWith("#")).toList();
+        List<String> commands = BenchmarkCommands.text()
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
         session.print(() -> Map.of("commands", commands), out -> {
-            out.println(
-                    "Run etcd's benchmark tool on a test cluster. It writes about 330 MB.\n");
+            out.println("Run etcd's benchmark tool on a test cluster. It writes about 330 MB.\n");
             out.print(BenchmarkCommands.text().indent(2));
             out.println(
                     "\nSave each command with its output in a file. Add a ping between members if they are far apart. Then:\n");

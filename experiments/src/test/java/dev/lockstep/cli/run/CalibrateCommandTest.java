@@ -46,12 +46,15 @@ class CalibrateCommandTest {
                 .out
                 .lines()
                 .filter(line -> line.startsWith("  benchmark") || line.startsWith("  etcdctl"))
-                .map(command -> command.contains("etcdctl") ? command + "\n" : "$" + command + "\n\nSummary:\n  Total:\t10.0 secs.\n  Average:\t"
-                        + (command.contains("clients=1000") ? "2.0" : "0.002") + " secs.\n  Requests/sec:\t500\n")
+                .map(command -> command.contains("etcdctl")
+                        ? command + "\n"
+                        : "$" + command + "\n\nSummary:\n  Total:\t10.0 secs.\n  Average:\t"
+                                + (command.contains("clients=1000") ? "2.0" : "0.002")
+                                + " secs.\n  Requests/sec:\t500\n")
                 .collect(Collectors.joining());
         Measurements pasted = Measurements.parse("pasted", transcript, 3);
- assertThat(pasted.warnings()).isEmpty();
- assertThat(pasted.points())
+        assertThat(pasted.warnings()).isEmpty();
+        assertThat(pasted.points())
                 .map(Benchmark::of)
                 .zipSatisfy(
                         Benchmark.essential(3),

@@ -287,6 +287,21 @@ class FittedCostsTest {
     }
 
     @Test
+    void aPageStatesTheWidestRangeBeforeItsCharts() throws IOException {
+        Path page = directory.resolve("page.md");
+        run(0, "sweep", file, "--set", CLOSED, "--set=clients=1,3", "--seeds=1", "--report", page);
+
+        assertThat(Files.readString(page))
+                .containsSubsequence(
+                        "cover only the seeds",
+                        "throughput (op/s) ranges from",
+                        "at clients=3",
+                        "by clients",
+                        "## Fitted costs",
+                        "range over fits");
+    }
+
+    @Test
     void aFitThatReachesTheLimitOfTheSearchLeavesTheRangeOpen() {
         assertThat(run(0, "saturate", file, "--seeds=1", "--most=200")).contains("2 more searches", " to above 200");
     }

@@ -91,7 +91,7 @@ public record Benchmark(
                 clients,
                 client,
                 clients == 1 ? "" : "s",
- operation == Operation.MIXED ? " (" + Math.round(100 * readFraction) + "% reads)" : "",
+                operation == Operation.MIXED ? " (" + Math.round(100 * readFraction) + "% reads)" : "",
                 valueBytes,
                 members == 1 ? "1 member" : place);
     }

@@ -51,8 +51,11 @@ final class FitInput {
         });
         requireEnough(roundTrip > 0 && fsync > 0 ? MIN_POINTS - 1 : MIN_POINTS);
         for (BenchmarkPoint point : heldOut) {
-            if (fitted.stream().anyMatch(other -> !other.isLowerBound() && Benchmark.of(other).equals(Benchmark.of(point)))) {
-                warnings.add(point.source() + ": this held-out point repeats a fitted benchmark, so it tests no prediction");
+            if (fitted.stream()
+                    .anyMatch(other ->
+                            !other.isLowerBound() && Benchmark.of(other).equals(Benchmark.of(point)))) {
+                warnings.add(
+                        point.source() + ": this held-out point repeats a fitted benchmark, so it tests no prediction");
             }
         }
         if (!scenarios.attachesClients()

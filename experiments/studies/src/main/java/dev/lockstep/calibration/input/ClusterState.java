@@ -107,7 +107,7 @@ final class ClusterState {
         List<String> endpoints = endpoints(command);
         int used = Math.min(connections, endpoints.size());
         boolean isUnlisted = command.tool() == Tool.YCSB && !command.isSet(YCSB_ENDPOINTS);
- Target role = isUnlisted ? null : roles.get(endpoints.get(0));
+        Target role = isUnlisted ? null : roles.get(endpoints.get(0));
         if (used >= members) {
             return Target.ALL;
         } else if (used == 1 && role != null) {

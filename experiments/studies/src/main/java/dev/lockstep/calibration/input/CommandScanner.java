@@ -82,10 +82,14 @@ final class CommandScanner {
     private boolean awaitsYcsbReport() {
         int last = commands.size() - 1;
         int before = last;
-        while (commands.get(before).tool() == Tool.YCSB && (before == last || !commands.get(before).hasOutput())) {
+        while (commands.get(before).tool() == Tool.YCSB
+                && (before == last || !commands.get(before).hasOutput())) {
             before--;
         }
-        return commands.get(last).output().stream().filter(line -> line.has(YcsbSummary.START)).count() < last - before;
+        return commands.get(last).output().stream()
+                        .filter(line -> line.has(YcsbSummary.START))
+                        .count()
+                < last - before;
     }
 
     private void readStatement(Line line, String statement) {

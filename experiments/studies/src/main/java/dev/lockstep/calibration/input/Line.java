@@ -25,7 +25,9 @@ record Line(String source, String text) {
         List<Line> lines = new ArrayList<>();
         for (String line : text.split(text.strip().contains("\n") ? "\n" : "\r", -1)) {
             String plain = TERMINAL_CODES.matcher(line).replaceAll("").replaceAll("\\h+", " ");
-            lines.add(new Line(name + ":" + (lines.size() + 1), plain.replaceFirst("^[> ]+", "").strip()));
+            lines.add(new Line(
+                    name + ":" + (lines.size() + 1),
+                    plain.replaceFirst("^[> ]+", "").strip()));
         }
         return lines;
     }

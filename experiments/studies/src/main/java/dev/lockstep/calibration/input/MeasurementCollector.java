@@ -64,8 +64,10 @@ final class MeasurementCollector {
 
     void addFsync(String source, Duration mean) {
         if (mean.compareTo(MIN_FSYNC) < 0) {
-            warn(source, "not used, because a sync of " + DurationText.format(mean)
-                    + " did not wait for a disk; use --ioengine=sync without --direct, on the disk of the log");
+            warn(
+                    source,
+                    "not used, because a sync of " + DurationText.format(mean)
+                            + " did not wait for a disk; use --ioengine=sync without --direct, on the disk of the log");
         } else {
             fsyncs.add(mean);
         }

@@ -1,12 +1,11 @@
 package dev.lockstep.calibration.input;
 
-import java.util.function.BiConsumer;
 import dev.lockstep.calibration.input.Command.Tool;
 import dev.lockstep.data.InvalidInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +21,9 @@ final class Transcript {
     private static final Pattern FIO = Pattern.compile("\\bsync \\((?<unit>\\w+)\\):.* avg= ?(?<mean>\\S+),");
     private static final Pattern FIO_START = Pattern.compile("^\\S+: \\(groupid=|^\"fio version\"");
     /** Matches the lines that can only precede the throughput of a report. */
-    private static final Pattern HEAD = Pattern.compile("^(bench with |Summary:|Average:|\\[OVERALL], ?RunTime)|FAIL: too many errors|" + YcsbReport.ECHO.pattern());
+    private static final Pattern HEAD =
+            Pattern.compile("^(bench with |Summary:|Average:|\\[OVERALL], ?RunTime)|FAIL: too many errors|"
+                    + YcsbReport.ECHO.pattern());
 
     private final ClusterState cluster;
     private final MeasurementCollector collector;
@@ -46,7 +47,12 @@ final class Transcript {
         Transcript transcript = new Transcript(new ClusterState(commands, members, collector), collector);
         commands.forEach(transcript::readOutput);
         transcript.pending.forEach(transcript::warnOfNoResult);
-        transcript.readMeans(lines, PING_START, PING, (source, mean) -> collector.addRoundTrip(mean), "ping printed no min/avg/max summary; use the ping of Linux or macOS");
+        transcript.readMeans(
+                lines,
+                PING_START,
+                PING,
+                (source, mean) -> collector.addRoundTrip(mean),
+                "ping printed no min/avg/max summary; use the ping of Linux or macOS");
         transcript.readMeans(
                 lines,
                 FIO_START,
@@ -140,7 +146,8 @@ final class Transcript {
     }
 
     /** Reads the results of a tool whose command is irrelevant, and warns of each run that has none. */
-    private void readMeans(List<Line> lines, Pattern start, Pattern result, BiConsumer<String, Duration> sink, String missing) {
+    private void readMeans(
+            List<Line> lines, Pattern start, Pattern result, BiConsumer<String, Duration> sink, String missing) {
         List<Line> found = lines.stream()
                 .filter(line -> !line.text().startsWith("#") && (line.has(start) || line.has(result)))
                 .toList();

@@ -1,8 +1,8 @@
 package dev.lockstep.calibration.input;
 
-import java.util.ArrayList;
 import dev.lockstep.calibration.input.BenchmarkPoint.Operation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,8 @@ record YcsbReport(Command command, YcsbSummary summary, ClusterState cluster, Me
         List<String> words = new ArrayList<>(typed.words());
         for (Line line : lines) {
             if (line.has(ECHO)) {
-                words = new ArrayList<>(List.of(ECHO.matcher(line.text()).replaceFirst("").split(" ", -1)));
+                words = new ArrayList<>(
+                        List.of(ECHO.matcher(line.text()).replaceFirst("").split(" ", -1)));
             } else if (line.has(PROPERTY)) {
                 words.add(line.text().replace("\"", ""));
             }
@@ -65,7 +66,8 @@ record YcsbReport(Command command, YcsbSummary summary, ClusterState cluster, Me
             return false;
         } else if (summary.count(MODELED) == 0) {
             throw command.line()
-                    .invalid("the report must have a line such as '[READ], Operations, 1000' or 'READ - Takes(s): 1.0, Count: 1000'");
+                    .invalid(
+                            "the report must have a line such as '[READ], Operations, 1000' or 'READ - Takes(s): 1.0, Count: 1000'");
         } else if (attempts < MIN_LISTED_FRACTION * summary.statedRequests()) {
             reason = "the report lists only " + Math.round(attempts) + " of " + Math.round(summary.statedRequests())
                     + " operations; paste all of it";
@@ -96,7 +98,8 @@ record YcsbReport(Command command, YcsbSummary summary, ClusterState cluster, Me
         int threads = setting("-threads", "threadcount");
         if (threads == 0) {
             collector.warn(
-                    source(), "assumed one client; if the workload file sets threadcount, add -threads to the arguments that YCSB printed, or else to the command");
+                    source(),
+                    "assumed one client; if the workload file sets threadcount, add -threads to the arguments that YCSB printed, or else to the command");
         }
         return Math.max(1, threads);
     }
@@ -112,7 +115,9 @@ record YcsbReport(Command command, YcsbSummary summary, ClusterState cluster, Me
                 + (command.value("readallfields", "true").equalsIgnoreCase("true") ? 0 : summary.count("READ"));
         double fields = (partial + (total - partial) * command.integer("fieldcount", 10)) / total;
         long bytes = Math.round(fields * command.integer("fieldlength", 100));
-        boolean isAssumed = !command.isSet("fieldcount") || !command.isSet("fieldlength") || !command.value("fieldlengthdistribution", "constant").equals("constant");
+        boolean isAssumed = !command.isSet("fieldcount")
+                || !command.isSet("fieldlength")
+                || !command.value("fieldlengthdistribution", "constant").equals("constant");
         return cluster.valueBytes(command, command.line().integer("value_bytes", Long.toString(bytes)), isAssumed);
     }
 

@@ -62,13 +62,15 @@ class CostFitterTest {
 
     @Test
     void rateLimitsDoNotAffectTheEstimates() {
-        List<BenchmarkPoint> exact = table("fit,3,write,leader,1,256,500\nfit,3,write,all,500,256,20000").points();
+        List<BenchmarkPoint> exact = table("fit,3,write,leader,1,256,500\nfit,3,write,all,500,256,20000")
+                .points();
         List<BenchmarkPoint> all = new ArrayList<>(exact);
         all.add(new BenchmarkPoint(3, Operation.WRITE, Target.LEADER, 50, 1024, 150, null, true, false, "perf"));
         all.add(new BenchmarkPoint(3, Operation.SERIALIZABLE, Target.LEADER, 1, 8, 10, null, true, false, "rate"));
         Parameters floors = Parameters.of(parameter -> 0);
 
-        assertThat(new Estimates(all, floors).under(Assumption.CENTRAL)).isEqualTo(new Estimates(exact, floors).under(Assumption.CENTRAL));
+        assertThat(new Estimates(all, floors).under(Assumption.CENTRAL))
+                .isEqualTo(new Estimates(exact, floors).under(Assumption.CENTRAL));
     }
 
     @Test

@@ -188,7 +188,18 @@ final class TranscriptTest {
         for (String command : List.of("", "$ go-ycsb run etcd --threads $N\n")) {
             assertThat(parse(STATUS + command + GO_YCSB + GO_YCSB).points())
                     .hasSize(2)
-                    .startsWith(new BenchmarkPoint(3, Operation.MIXED, Target.FOLLOWER, 8, 775, 4000, Duration.ofMillis(2), false, false, "t:5", 0.75));
+                    .startsWith(new BenchmarkPoint(
+                            3,
+                            Operation.MIXED,
+                            Target.FOLLOWER,
+                            8,
+                            775,
+                            4000,
+                            Duration.ofMillis(2),
+                            false,
+                            false,
+                            "t:5",
+                            0.75));
         }
     }
 
@@ -207,7 +218,8 @@ final class TranscriptTest {
 
     @Test
     void ycsbCommandsPastedAsOneBlockKeepTheirOwnReports() {
-        Measurements read = parse("ycsb run db -threads 8\nycsb run db -threads 12\n" + YCSB + YCSB.replace("-threads 8", "-threads 12"));
+        Measurements read = parse(
+                "ycsb run db -threads 8\nycsb run db -threads 12\n" + YCSB + YCSB.replace("-threads 8", "-threads 12"));
 
         assertThat(read.points()).extracting(BenchmarkPoint::clients).containsExactly(8, 12);
         assertThat(read.warnings()).noneMatch(warning -> warning.contains("not used"));
@@ -215,14 +227,16 @@ final class TranscriptTest {
 
     @Test
     void aRootPromptStartsNoComment() {
-        Measurements read = parse("[root@db ~]# MEMBERS=a,b,c\n# ycsb run db -threads 8 -p target=4000" + YCSB.substring(YCSB.indexOf('\n')));
+        Measurements read = parse("[root@db ~]# MEMBERS=a,b,c\n# ycsb run db -threads 8 -p target=4000"
+                + YCSB.substring(YCSB.indexOf('\n')));
 
         assertThat(read.points()).extracting(BenchmarkPoint::isLowerBound).containsExactly(true);
     }
 
     @Test
     void aCommentHoldsOutTheNextBenchmark() {
-        assertThat(parse("# use=held-out\n" + PUT + PUT + "# use=held-out\n" + YCSB).points())
+        assertThat(parse("# use=held-out\n" + PUT + PUT + "# use=held-out\n" + YCSB)
+                        .points())
                 .extracting(BenchmarkPoint::isHeldOut)
                 .containsExactly(true, false, true);
         assertRejected("# use=test\n" + PUT, "must be fit or held-out");
@@ -271,7 +285,7 @@ final class TranscriptTest {
         List<String> samples = List.of(
                 STATUS + "# members=3 value_bytes=9\nN=2\nbenchmark range k --clients $N" + report(2) + PUT,
                 YCSB,
- GO_YCSB,
+                GO_YCSB,
                 FIO + "etcdctl check perf --load=m\nPASS: Throughput is 990 writes/s\nrtt min/avg/max = 1/2/3 ms",
                 PointTableTest.HEADER + "3,write,all,10,1kB,5000,2\n5,read,leader,1,8,900/s,1ms\n");
         List<String> insertions =
