@@ -100,7 +100,7 @@ final class ClosedLoopLoad implements ClientLoad {
          * crash.
          */
         void fill(Host host, long atNanos) {
-            while (inFlight + thinking < outstanding && atNanos < window.stopNanos()) {
+            for (int free = outstanding - inFlight - thinking; free > 0; free--) {
                 schedule(host, Math.max(atNanos, window.startNanos()));
             }
         }

@@ -73,6 +73,17 @@ class WorkloadDriverTest {
     }
 
     @Test
+    void aClosedLoopThatStartsAfterTheRunInvokesNothingWhenAClientRestarts() {
+        ClosedLoop load = new ClosedLoop(1, Duration.ZERO, RUN.plus(SECOND), null, OperationMix.defaults());
+
+        Bench bench = new Bench(load, 1, SECOND);
+        bench.simulation.schedule(1_000, host -> host.crash(1, DiskFate.KEEP));
+        bench.simulation.schedule(2_000, host -> host.restart(1));
+
+        assertThat(bench.run()).isEmpty();
+    }
+
+    @Test
     void aClosedLoopKeepsItsNumberOfOperationsUnderWay() {
         ClosedLoop load = new ClosedLoop(7, Duration.ZERO, SECOND, null, OperationMix.defaults());
         assertThat(run(load, 3, Duration.ofSeconds(1))).hasSize(7 * 3 * 10);
