@@ -23,6 +23,9 @@ public final class OfferedLoad {
     /** The largest fraction of the arrivals that is attributed to a batch that the window just missed. */
     private static final double MAX_BATCH = 0.05;
 
+    /** The fraction of the arrivals that may fill a pipeline, whatever its latency. */
+    private static final double MAX_FILLING = 0.1;
+
     private static final double DEVIATIONS = 3;
 
     private OfferedLoad() {}
@@ -55,6 +58,7 @@ public final class OfferedLoad {
         Long late = requests.secondHalfShortfall();
         boolean hasLeveledOff = late != null
                 && mayHaveFilledIn(window, scenario)
+                && growth <= maxFilling(arrivals, perSecond, requests.latency())
                 && late <= Math.min(growth / 4, noise(arrivals / 2, perSecond, requests.latency()));
         return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
     }
@@ -65,6 +69,14 @@ public final class OfferedLoad {
                 window.fromSeconds() * 1e3 - scenario.workload().start().toMillis();
         return scenario.workload().isSteady()
                 && loadedMillis < window.requests().latency().maxMillis();
+    }
+
+    /**
+     * Returns the most growth that a filling pipeline explains. More is queueing, even if the backlog seems to level off: in a
+     * window of a few latencies, one large batch can hide the growth of the second half.
+     */
+    private static double maxFilling(double arrivals, double perSecond, LatencySummary latency) {
+        return Math.max(MAX_FILLING * arrivals, 2 * perSecond / 1e3 * latency.minMillis());
     }
 
     /** Returns by how many requests the backlog of a stable system may grow during the given number of arrivals. */

@@ -2,6 +2,7 @@ package dev.lockstep.saturation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -47,6 +48,25 @@ class OfferedLoadTest {
         for (int seed = 1; seed <= 5; seed++) {
             assertThat(isOverloaded(fields + "150}}", seed)).isFalse();
             assertThat(isOverloaded(fields + "270}}", seed)).isTrue();
+        }
+    }
+
+    @Test
+    void largeBatchesInAShortWindowHideNoOverload() {
+        for (int rate = 18_000; rate <= 21_000; rate += 1_000) {
+            Scenario scenario = Scenario.fromYaml("""
+                    preset: etcd-3.4
+                    nodes: 3
+                    clients: 6
+                    costs: {receiveMessage: 35us, sendMessage: 35us, apply: 80us, handle: {ClientRequest: 70us}}
+                    options: {initialState: {term: 1, leader: 0}}
+                    workload: {openLoop: {rate: %s, start: 0s}}
+                    duration: 300ms
+                    """.formatted(rate));
+            RunResult result = Runner.run(scenario, 1);
+
+            assertThat(result.operationsPerSecond()).isLessThan(0.9 * rate);
+            assertThat(OfferedLoad.exceedsThroughput(scenario, result)).isTrue();
         }
     }
 }
