@@ -60,7 +60,8 @@ import picocli.CommandLine.Parameters;
             "  lockstep calibrate pbft          (requires an idle machine)",
             "",
             "Takes up to about a minute. Each load is also simulated with checks: if one fails, no",
-            "model is written and the exit code is 1."
+            "model is written and the exit code is 1. If only an alternative fit fails, the model",
+            "has a warning in its place."
         })
 public final class CalibrateCommand extends Subcommand {
 

@@ -101,9 +101,9 @@ public final class CostFitter {
             doubts.add(
                     "no point shows the limit of the CPU, so capacity is a guess and may be outside the range; measure with more clients");
         }
+        fits.subList(1, fits.size()).removeIf(fit -> !passesChecks(fit, best, doubts));
         List<String> warnings = new ArrayList<>(input.warnings);
         warnings.addAll(doubts);
-        fits.subList(1, fits.size()).removeIf(fit -> !passesChecks(fit, best, warnings));
         List<Point> fitted =
                 input.fitted.stream().map(point -> compare(point, fits)).toList();
         List<Unmeasured> unmeasured = unmeasured(fits);
