@@ -78,9 +78,9 @@ final class DeathsPropagate implements Invariant {
      */
     static Invariant of(SwimOptions options, Cluster cluster, Synchrony synchrony) {
         int members = cluster.replicas();
-        return options.extensions().retransmitMultiplier() > 0
-                        && Math.scalb(1.0, options.transmissions(members)) < members
-                ? Invariant.notApplicable(NAME, "options.extensions.retransmitMultiplier is too low for an epidemic")
+        String option = options.extensions().retransmitMultiplier() > 0 ? "extensions.retransmitMultiplier" : "lambda";
+        return Math.scalb(1.0, options.transmissions(members)) < members
+                ? Invariant.notApplicable(NAME, "options." + option + " is too low for an epidemic")
                 : new DeathsPropagate(options, cluster, synchrony);
     }
 
