@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The part of the zoo that takes seconds. The whole of it is a command: see CONTRIBUTING.md. */
+/** The part of the zoo that takes seconds. The whole of it is a command: see docs/internals/testing.md. */
 class ZooTest {
 
     private static final Hunt.Budget FEW = new Hunt.Budget(40, 60, 0);
