@@ -48,17 +48,31 @@ final class MetricTables {
 
     private static String section(String title, List<Metric> metrics) {
         StringBuilder section = new StringBuilder("\n## " + title + "\n");
-        group(metrics, metric -> metric.definition().startsWith(SAMPLED) ? "mean of the samples" : "definition")
-                .forEach((column, rows) -> section.append(table(column, rows)));
+        group(metrics, metric -> metric.definition().startsWith(SAMPLED))
+                .forEach((isSampled, rows) -> section.append(isSampled ? samples(rows) : table(rows)));
         return section.toString();
     }
 
-    private static String table(String column, List<Metric> metrics) {
-        StringBuilder table = new StringBuilder("\n| name (alias) | " + column + " |\n|---|---|\n");
+    private static String samples(List<Metric> metrics) {
+        return metrics.stream()
+                .map(metric -> names(metric) + subjectUnlessInName(metric))
+                .collect(joining(
+                        ",\n",
+                        "\nThese are means of the samples, in the unit that the name gives; `operation_` means per operation:\n",
+                        ".\n"));
+    }
+
+    private static String subjectUnlessInName(Metric metric) {
+        String subject = metric.definition().replace(SAMPLED, "").replaceFirst("(, in \\S+)?\\.$", "");
+        return Stream.of(subject.split(" ", -1)).allMatch(metric.name()::contains) ? "" : " (" + subject + ")";
+    }
+
+    private static String table(List<Metric> metrics) {
+        StringBuilder table = new StringBuilder("\n| name (alias) | definition |\n|---|---|\n");
         group(metrics, MetricTables::familyDefinition).forEach((shared, family) -> {
             String names = family.stream().map(MetricTables::names).collect(joining(", "));
             String definition = family.size() > 1 ? shared : family.get(0).definition();
-            table.append("| " + names + " | " + definition.replace(SAMPLED, "") + " |\n");
+            table.append("| " + names + " | " + definition + " |\n");
         });
         return table.toString();
     }
@@ -69,8 +83,7 @@ final class MetricTables {
                 .replaceFirst("^Like \\S+ for the whole run", "The metric without the prefix, for the whole run")
                 .replaceFirst("the phase \".*\"", "the named phase")
                 .replaceFirst("^Availability of \\S+ requests", "Availability of the named kind of request")
-                .replaceFirst(
-                        "^(Mean|Median|Longest|\\S+ percentile of( the)?) (?!time in the named)", "Statistics of the ");
+                .replaceFirst("^(Mean|Median|Longest|\\S+ percentile of( the)?) (?!time in the named)", "The ");
     }
 
     private static String names(Metric metric) {
