@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "mutant-sample", mixinStandardHelpOptions = true, showDefaultValues = true)
 public final class MutantSample implements Callable<Integer> {
 
-    /** The protocol that runs the classes of a package. Subpackages hold checks, metrics and Byzantine behaviours. */
+    /** The protocol that runs the classes of a package and of its {@code client}. Other subpackages hold checks, metrics and Byzantine behaviours. */
     private static final ImmutableMap<String, String> PROTOCOLS = ImmutableMap.of(
             "raft", "raft",
             "statemachine", "raft",
@@ -59,8 +59,12 @@ public final class MutantSample implements Callable<Integer> {
     }
 
     private static String protocol(Mutant mutant) {
-        String className = mutant.edits().get(0).in();
-        return Objects.requireNonNull(PROTOCOLS.get(className.substring(0, className.lastIndexOf('/'))));
+        return Objects.requireNonNull(
+                PROTOCOLS.get(protocolPackage(mutant.edits().get(0).in())));
+    }
+
+    private static String protocolPackage(String className) {
+        return className.replaceFirst("(/client)?/[^/]+$", "");
     }
 
     @Override
@@ -106,15 +110,17 @@ public final class MutantSample implements Callable<Integer> {
     private static List<String> nodeClasses() throws IOException {
         List<String> classes = new ArrayList<>();
         for (String pack : PROTOCOLS.keySet()) {
-            try (Stream<Path> files = Files.list(MutatedSource.root().resolve(pack))) {
-                files.map(file -> pack + "/" + file.getFileName())
-                        .filter(name -> name.endsWith(".java"))
+            try (Stream<Path> files = Files.walk(MutatedSource.root().resolve(pack))) {
+                files.map(file ->
+                                MutatedSource.root().relativize(file).toString().replace('\\', '/'))
+                        .filter(name ->
+                                name.endsWith(".java") && protocolPackage(name).equals(pack))
                         .map(name -> name.substring(0, name.length() - ".java".length()))
                         .filter(name -> !NOT_NODE_NAME.matcher(name).matches())
                         .filter(name -> !NOT_NODE_SOURCE
                                 .matcher(MutatedSource.read(name))
                                 .find())
-                        .sorted()
+                        .sorted(Comparator.comparing(name -> name.substring(name.lastIndexOf('/'))))
                         .forEach(classes::add);
             }
         }

@@ -118,14 +118,14 @@ mutants:
     fault: a client believes the first reply
     known: model of OSDI'99 §4.1
     edits:
-      - in: pbft/PbftClient
+      - in: pbft/client/PbftClient
         replace: lane.result(reply, replyQuorum, quorums.quorum());
         by: lane.result(reply, 1, quorums.quorum());
   - name: tentative-replies-of-few
     fault: a client takes f + 1 tentative replies, or f + 1 to a read, for enough
     known: model of the thesis, 5.1.2 and 5.1.3
     edits:
-      - in: pbft/PbftClient
+      - in: pbft/client/PbftClient
         replace: lane.result(reply, replyQuorum, quorums.quorum());
         by: lane.result(reply, replyQuorum, replyQuorum);
   - name: reads-what-is-tentative

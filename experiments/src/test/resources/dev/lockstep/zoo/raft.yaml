@@ -147,7 +147,7 @@ mutants:
     fault: a client repeats its requests to a server that does not respond, instead of trying another
     known: model of Raft §8
     edits:
-      - in: raft/RequestChannel
+      - in: raft/client/RequestChannel
         replace: if (lastResponseNanos < overdue.sentNanos) {
         by: if (lastResponseNanos < 0) {
   # replication

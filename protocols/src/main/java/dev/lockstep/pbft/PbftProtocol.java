@@ -7,6 +7,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.byzantine.PbftBehaviours;
+import dev.lockstep.pbft.client.PbftClient;
 import dev.lockstep.pbft.invariants.ParticipantsKeepUp;
 import dev.lockstep.pbft.invariants.PbftInvariants;
 import dev.lockstep.pbft.invariants.PbftLiveness;

@@ -1,9 +1,11 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Timer;
 
 /** The timers of replicas and clients. */
-enum PbftTimer implements Timer {
+@Internal
+public enum PbftTimer implements Timer {
     /** The view-change timer, which waits for a request to execute or for a new view (OSDI'99 §4.4, §4.5.2). */
     VIEW_CHANGE,
     /** The periodic timer for status messages (thesis §5.2). */
@@ -14,6 +16,6 @@ enum PbftTimer implements Timer {
     FETCH,
     /** The retransmission timer of a recovering replica (TOCS §5.3). */
     RECOVERY,
-    /** The client's timer for a probe; see {@link RetryPolicy}. */
+    /** The client's timer for a probe; see {@code RetryPolicy}. */
     PROBE
 }

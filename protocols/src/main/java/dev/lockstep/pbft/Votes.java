@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.node.Internal;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -7,7 +8,8 @@ import java.util.BitSet;
  * A tally of votes by digest. Only a replica's first vote counts. Correct replicas vote for the same digest, so a
  * single counter almost always suffices; conflicting digests go into a short list.
  */
-final class Votes {
+@Internal
+public final class Votes {
 
     private final long[] voters;
     private long digest;
@@ -17,12 +19,12 @@ final class Votes {
     /** The voters for each of the conflicting digests. */
     private BitSet[] otherVoters = {};
 
-    Votes(int replicas) {
+    public Votes(int replicas) {
         voters = new long[(replicas + 63) >> 6];
     }
 
     /** Counts a vote. Returns false if the replica has already voted. */
-    boolean add(int replica, long votedDigest) {
+    public boolean add(int replica, long votedDigest) {
         long bit = 1L << replica;
         int word = replica >> 6;
         if ((voters[word] & bit) != 0) {
@@ -41,17 +43,17 @@ final class Votes {
     }
 
     /** Returns whether the given replica has voted. */
-    boolean has(int replica) {
+    public boolean has(int replica) {
         return (voters[replica >> 6] & 1L << replica) != 0;
     }
 
     /** Returns the number of votes for a digest. */
-    int count(long votedDigest) {
+    public int count(long votedDigest) {
         return votedDigest == digest ? count : otherCount(votedDigest);
     }
 
     /** Returns whether the {@link #leading} digest has at least {@code number} votes. */
-    boolean reaches(int number) {
+    public boolean reaches(int number) {
         return count(leading()) >= number && number > 0;
     }
 
@@ -69,7 +71,7 @@ final class Votes {
     }
 
     /** Returns a new set of the replicas that voted for a digest. */
-    BitSet voters(long votedDigest) {
+    public BitSet voters(long votedDigest) {
         BitSet found = votedDigest == digest ? BitSet.valueOf(voters) : new BitSet();
         for (int i = 0; i < otherDigests.length; i++) {
             if (votedDigest == digest) {
@@ -82,7 +84,7 @@ final class Votes {
     }
 
     /** Removes all votes. */
-    void clear() {
+    public void clear() {
         Arrays.fill(voters, 0);
         count = 0;
         otherDigests = new long[0];

@@ -7,7 +7,7 @@
  * <p>{@link dev.lockstep.pbft.PbftNode} dispatches messages and timers to these components:
  *
  * <ul>
- *   <li>Clients (§4.1): {@link dev.lockstep.pbft.PbftClient} and, on the replica, {@link dev.lockstep.pbft.RequestHandler}.
+ *   <li>Clients (§4.1): {@link dev.lockstep.pbft.client.PbftClient} and, on the replica, {@link dev.lockstep.pbft.RequestHandler}.
  *       {@link dev.lockstep.pbft.RequestPool} adds one defence against faulty clients that is not in the papers.
  *   <li>Normal case (§4.2): {@link dev.lockstep.pbft.Proposer} forms batches, {@link dev.lockstep.pbft.Ordering} runs
  *       the three phases, and {@link dev.lockstep.pbft.Execution} executes the batches.

@@ -189,12 +189,14 @@ public record RaftOptions(
     }
 
     /** Returns whether clients may send requests to a server. */
-    boolean isEndpoint(int server) {
+    @Internal
+    public boolean isEndpoint(int server) {
         return requests.isEndpoint(server) && !isWitness(server);
     }
 
     /** Returns the nth of the servers that clients may use, wrapping around. */
-    int endpoint(int n, int servers) {
+    @Internal
+    public int endpoint(int n, int servers) {
         if (witnesses.isEmpty() || !requests.members().isEmpty()) {
             return requests.memberOf(n, servers);
         }

@@ -34,6 +34,7 @@ import dev.lockstep.protocol.Sizing;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
+import dev.lockstep.raft.client.RaftClient;
 import dev.lockstep.raft.invariants.ActionsEnd;
 import dev.lockstep.raft.invariants.MembersCatchUp;
 import dev.lockstep.raft.invariants.QuiescenceIsWatched;

@@ -1,9 +1,11 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Purpose;
 
 /** The purposes for which Raft's nodes use random numbers. */
-enum RaftPurpose implements Purpose {
+@Internal
+public enum RaftPurpose implements Purpose {
     /** The randomized election timeout (§5.2). */
     ELECTION_TIMEOUT,
     /** The nonce that distinguishes the incarnations of a client. */

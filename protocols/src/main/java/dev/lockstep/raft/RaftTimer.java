@@ -1,9 +1,11 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Timer;
 
 /** The timers of servers and clients. */
-enum RaftTimer implements Timer {
+@Internal
+public enum RaftTimer implements Timer {
     /** The election timeout: no message from a leader arrived, or an election was not decided in time (§5.2). */
     ELECTION,
     /** A leader sends heartbeats to idle followers (§5.2). */

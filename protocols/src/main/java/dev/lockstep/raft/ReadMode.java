@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
+
 /** How read-only operations are served. All modes except {@link #LOCAL_STALE} are linearizable. */
 public enum ReadMode {
     /** Reads go through the log, like writes. */
@@ -21,7 +23,8 @@ public enum ReadMode {
     LOCAL_STALE;
 
     /** Returns whether each client reads from a home server, chosen by client id, instead of from the leader. */
-    boolean isAtAnyServer() {
+    @Internal
+    public boolean isAtAnyServer() {
         return this == FOLLOWER_READ_INDEX || this == LOCAL_STALE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 
 /**
@@ -36,12 +37,14 @@ public record SessionOptions(int capacity, Duration timeout) {
     }
 
     /** Returns whether sessions have a timeout. */
-    boolean areTimed() {
+    @Internal
+    public boolean areTimed() {
         return !timeout.isZero();
     }
 
     /** Returns the interval between ticks, which is also the keep-alive interval of an idle client. */
-    long tickNanos() {
+    @Internal
+    public long tickNanos() {
         return timeout.toNanos() / TICKS;
     }
 

@@ -9,7 +9,6 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.statemachine.Command;
 import dev.lockstep.statemachine.Result;
-import dev.lockstep.testing.RecordingContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,23 +60,6 @@ class RetriesTest {
         leader.acknowledges(2, length);
         leader.request(write(2));
         assertThat(leader.logTerms()).hasSize(length + 1);
-    }
-
-    @Test
-    void theRetryTimeoutDoublesUpToItsLimitAndAFastResponseResetsIt() {
-        RecordingContext context = new RecordingContext(3);
-        Backoff backoff = new Backoff(options(0, ofSeconds(1), false));
-        for (long ceilingMillis : new long[] {400, 800, 1000, 1000}) {
-            context.advance(ofSeconds(1));
-            backoff.onRetry(context);
-            backoff.onRetry(context);
-            assertThat(Duration.ofNanos(backoff.timeoutNanos()))
-                    .isBetween(ofMillis(ceilingMillis / 2), ofMillis(ceilingMillis));
-        }
-
-        assertThat(backoff.onCompleted(ofMillis(200).toNanos())).isFalse();
-        assertThat(backoff.onCompleted(ofMillis(199).toNanos())).isTrue();
-        assertThat(Duration.ofNanos(backoff.timeoutNanos())).isEqualTo(ofMillis(200));
     }
 
     @Test

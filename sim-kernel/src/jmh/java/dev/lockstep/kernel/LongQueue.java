@@ -1,5 +1,7 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.kernel.queue.EventQueue;
+
 /** A pending-event set on primitives. */
 interface LongQueue {
 

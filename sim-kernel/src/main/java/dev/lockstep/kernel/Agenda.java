@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.kernel.queue.EventQueue;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.Arrays;

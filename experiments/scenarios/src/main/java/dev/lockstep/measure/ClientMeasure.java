@@ -166,7 +166,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     }
 
     /** Returns the source of operations, which other client-side metrics share. */
-    OperationTracker tracker() {
+    @Internal
+    public OperationTracker tracker() {
         return tracker;
     }
 

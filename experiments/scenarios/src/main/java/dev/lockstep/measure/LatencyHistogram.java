@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -37,7 +38,8 @@ public final class LatencyHistogram {
     }
 
     /** Returns a snapshot of a histogram of nanoseconds. */
-    static LatencyHistogram of(Histogram nanos) {
+    @Internal
+    public static LatencyHistogram of(Histogram nanos) {
         return new LatencyHistogram(nanos.copy());
     }
 

@@ -10,7 +10,10 @@ import dev.lockstep.check.Judgement;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.measure.linearizability.ByzantineClients;
+import dev.lockstep.measure.linearizability.ExecutionOrderResolver;
 import dev.lockstep.model.IncrementalLinearizability;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
@@ -215,7 +218,8 @@ public final class LinearizableClients implements Invariant {
         return byzantine.count() > 0 && byzantine.count() == cluster.clients();
     }
 
-    static List<Undecided> withoutResponses(long invocations) {
+    @Internal
+    public static List<Undecided> withoutResponses(long invocations) {
         return List.of(new Undecided(NAME, "all keys", invocations, "no operation succeeded"));
     }
 

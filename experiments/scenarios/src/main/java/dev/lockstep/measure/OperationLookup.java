@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.OperationTable;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain OperationTracker#lookup their table}. Any other needs {@linkplain #withOwnTable its own}.
  */
 @FunctionalInterface
-interface OperationLookup {
+@Internal
+public interface OperationLookup {
 
     /**
      * Returns the operation that an event begins or ends, or null if it ends none that the group has in flight. Call this

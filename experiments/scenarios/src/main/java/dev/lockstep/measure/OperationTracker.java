@@ -1,6 +1,7 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.host.SummaryLog;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.OperationTable;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Groups are tracked separately and may call this object concurrently. Listeners are always notified in the total order
  * of events, on one thread at a time.
  */
-final class OperationTracker {
+@Internal
+public final class OperationTracker {
 
     /** Receives operations. Clients are identified by zero-based index. */
     interface Listener {
@@ -71,7 +73,7 @@ final class OperationTracker {
         logged = new OperationSummary(phaseEnds);
     }
 
-    int groups() {
+    public int groups() {
         return groups.length;
     }
 
@@ -79,7 +81,7 @@ final class OperationTracker {
      * Returns the operations of a group, for a check that receives each client event after this tracker, on the same
      * thread, and before the tracker receives the group's next one.
      */
-    OperationLookup lookup(int group) {
+    public OperationLookup lookup(int group) {
         Group shared = groups[group];
         return (timeNanos, node, event) -> {
             TrackedOperation operation = shared.current;

@@ -1,21 +1,24 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.measure.linearizability.LinearizabilityProof;
 import dev.lockstep.measure.waits.AwaitedOperation;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.OperationTable;
 import org.jspecify.annotations.Nullable;
 
 /** An invoked operation, as the metrics and checks of a run share it. A check keeps its state per operation here. */
-final class TrackedOperation extends AwaitedOperation {
+@Internal
+public final class TrackedOperation extends AwaitedOperation {
 
     /** The node that invoked the operation, as the owner of the table numbers it. */
-    final int node;
+    public final int node;
 
     /** Whether another operation with this id was in flight at the invocation. */
-    boolean isDuplicate;
+    public boolean isDuplicate;
 
     /** Null unless a proof is following the operation. */
-    LinearizabilityProof.@Nullable Pending inProof;
+    public LinearizabilityProof.@Nullable Pending inProof;
 
     private TrackedOperation(long timeNanos, int node, ClientEvent.Invoked invoked) {
         super(timeNanos, invoked);

@@ -5,7 +5,7 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.ReplicaLag;
-import dev.lockstep.measure.StaleReads;
+import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.measure.GeneratedHistory.Defect;
-import dev.lockstep.measure.GeneratedHistory.Order;
-import dev.lockstep.measure.GeneratedHistory.Shape;
+import dev.lockstep.measure.linearizability.GeneratedHistory;
+import dev.lockstep.measure.linearizability.GeneratedHistory.Defect;
+import dev.lockstep.measure.linearizability.GeneratedHistory.Order;
+import dev.lockstep.measure.linearizability.GeneratedHistory.Shape;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;

@@ -1,6 +1,6 @@
 package dev.lockstep.scorecard;
 
-import dev.lockstep.measure.StaleReads;
+import dev.lockstep.measure.linearizability.StaleReads;
 
 /**
  * A row of the scorecard.

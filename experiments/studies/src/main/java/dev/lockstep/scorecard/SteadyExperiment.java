@@ -1,6 +1,6 @@
 package dev.lockstep.scorecard;
 
-import dev.lockstep.measure.StaleReads;
+import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Run;

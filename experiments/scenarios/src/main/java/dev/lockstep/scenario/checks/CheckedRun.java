@@ -2,7 +2,7 @@ package dev.lockstep.scenario.checks;
 
 import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.measure.StreamedLinearizability;
+import dev.lockstep.measure.linearizability.StreamedLinearizability;
 import dev.lockstep.scenario.liveness.HealingTimes;
 import dev.lockstep.scenario.liveness.InspectedRun;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Observer;
 import dev.lockstep.kernel.Simulation;
-import dev.lockstep.measure.StreamedLinearizability;
+import dev.lockstep.measure.linearizability.StreamedLinearizability;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;

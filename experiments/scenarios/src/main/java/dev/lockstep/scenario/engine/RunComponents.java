@@ -17,7 +17,7 @@ import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.Observer;
 import dev.lockstep.machine.Traffic;
-import dev.lockstep.measure.StreamedLinearizability;
+import dev.lockstep.measure.linearizability.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.HistoryRecorder;
-import dev.lockstep.measure.StaleReads;
+import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.Outcome;

@@ -1,0 +1,290 @@
+package dev.lockstep.raft.client;
+
+import static dev.lockstep.raft.RaftMessage.NOBODY;
+
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.raft.ClientMessage.ReadinessCheck;
+import dev.lockstep.raft.RaftMessage;
+import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.raft.RaftPurpose;
+import dev.lockstep.raft.RaftTimer;
+import dev.lockstep.raft.RequestOptions;
+import dev.lockstep.raft.client.PendingOperations.Pending;
+import dev.lockstep.raft.client.RequestChannel.RequestFactory;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The channel of an attached client that never resends a request because it is slow
+ * ({@link RequestOptions#atMostOnce}).
+ *
+ * <p>The client leaves a member when its connection closes, when it rejects a request unprocessed, or when it is
+ * silent for the whole lifetime of an operation. It returns to its home member once that passes a readiness check.
+ */
+final class AtMostOnceChannel implements ClientChannel {
+
+    private final RaftOptions options;
+    private final RequestFactory requests;
+    private final RaftTimer timer;
+    private final int servers;
+    private final int home;
+    private final long retryNanos;
+    private final long lifetimeNanos;
+
+    /** The servers whose process is down. */
+    private final BitSet closed = new BitSet();
+
+    /** The servers that rejected a request or were silent. They are tried again when no other is left. */
+    private final BitSet avoided = new BitSet();
+
+    private PendingOperations pending = new PendingOperations();
+    private int target;
+    private int handshakeTarget;
+    private boolean isOpening;
+
+    /** Whether no server is usable, so that operations are deferred. */
+    private boolean isDisconnected;
+
+    private long nextAttemptNanos;
+    private long nextCheckNanos;
+    private long lastResponseNanos;
+    private boolean timerSet;
+
+    AtMostOnceChannel(RaftOptions options, int servers, int home, RaftTimer timer, RequestFactory requests) {
+        this.options = options;
+        this.requests = requests;
+        this.timer = timer;
+        this.servers = servers;
+        this.home = home;
+        target = home;
+        retryNanos = options.retryTimeout().toNanos();
+        // The margin lets a member that is up report its own timeout first.
+        long limitNanos = options.requests().timeout().toNanos() + retryNanos;
+        long giveUpNanos = options.giveUpAfter().toNanos();
+        lifetimeNanos = giveUpNanos > 0 ? Math.min(giveUpNanos, limitNanos) : limitNanos;
+    }
+
+    @Override
+    public void startWith(int server) {
+        handshakeTarget = server;
+    }
+
+    @Override
+    public int target() {
+        return target;
+    }
+
+    @Override
+    public void open(NodeContext context) {
+        isOpening = true;
+        sendHandshake(context);
+        setTimer(context);
+    }
+
+    @Override
+    public void reopen(NodeContext context, String reason) {
+        pending = pending.retainUnsent(operation -> abandon(context, operation, reason));
+        open(context);
+    }
+
+    @Override
+    public void add(NodeContext context, Invoke invoke) {
+        send(context, pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos()));
+        if (!timerSet) {
+            setTimer(context);
+        }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return pending.isEmpty();
+    }
+
+    @Override
+    public @Nullable Pending pendingOperation(long sequence) {
+        return pending.of(sequence);
+    }
+
+    @Override
+    public void recordResponse(NodeContext context, int from) {
+        if (from == target) {
+            lastResponseNanos = context.monotonicNanos();
+        }
+    }
+
+    @Override
+    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
+        pending.remove(operation);
+    }
+
+    @Override
+    public void onTimedOut(NodeContext context, long sequence) {
+        Pending operation = pending.of(sequence);
+        if (operation != null) {
+            pending.remove(operation);
+            abandon(context, operation, "request timed out");
+        }
+    }
+
+    @Override
+    public void onServerFound(NodeContext context, int server) {
+        if (isOpening) {
+            isOpening = false;
+            sendDeferred(context);
+        } else if (server == home && target != home && !closed.get(home)) {
+            avoided.clear();
+            target = home;
+            isDisconnected = false;
+            sendDeferred(context);
+        }
+    }
+
+    @Override
+    public void onNotServing(NodeContext context, int from, long sequence) {
+        Pending operation = pending.of(sequence);
+        if (operation != null && operation.server == from) {
+            avoid(context, from);
+            pending.unsent(operation);
+            send(context, operation);
+        }
+    }
+
+    @Override
+    public void onConnection(NodeContext context, ConnectionNotice notice) {
+        int server = notice.replica();
+        closed.set(server, !notice.isOpen());
+        if (!notice.isOpen()) {
+            onClosed(context, server);
+        }
+        if (isDisconnected || closed.get(target)) {
+            chooseTarget(context);
+        }
+        sendDeferred(context);
+    }
+
+    /** Abandons the writes in flight to a server, which it may have proposed. Its reads are safe to send again. */
+    private void onClosed(NodeContext context, int server) {
+        for (long sequence = pending.firstUnanswered(); sequence < pending.nextSequence(); sequence++) {
+            Pending operation = pending.of(sequence);
+            if (operation == null || operation.server != server) {
+                continue;
+            }
+            if (operation.operation.isReadOnly()) {
+                pending.unsent(operation);
+            } else {
+                pending.remove(operation);
+                abandon(context, operation, "connection closed");
+            }
+        }
+    }
+
+    @Override
+    public void onTimeout(NodeContext context) {
+        timerSet = false;
+        abandonOverdue(context);
+        if (context.monotonicNanos() >= nextAttemptNanos) {
+            if (isOpening) {
+                sendHandshake(context);
+            } else if (isDisconnected) {
+                avoided.clear();
+                chooseTarget(context);
+                sendDeferred(context);
+            }
+        }
+        setTimer(context);
+    }
+
+    private void abandonOverdue(NodeContext context) {
+        Pending oldest = pending.oldest();
+        while (oldest != null && context.monotonicNanos() - oldest.invokedNanos >= lifetimeNanos) {
+            if (oldest.server == target && lastResponseNanos < oldest.sentNanos) {
+                avoid(context, target);
+            }
+            pending.remove(oldest);
+            abandon(context, oldest, "no answer in time");
+            oldest = pending.oldest();
+        }
+    }
+
+    private static void abandon(NodeContext context, Pending operation, String reason) {
+        if (operation.isInvoked()) {
+            context.emit(new ClientEvent.Abandoned(operation.operationId, reason));
+        }
+    }
+
+    private void avoid(NodeContext context, int server) {
+        avoided.set(server);
+        if (server == target && !isDisconnected) {
+            chooseTarget(context);
+            setTimer(context);
+        }
+    }
+
+    /** Chooses a usable server at random, so that the clients of a lost member spread over the others. */
+    private void chooseTarget(NodeContext context) {
+        int first = (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers);
+        for (int i = 0; i < servers; i++) {
+            int server = (first + i) % servers;
+            if (options.isEndpoint(server) && !closed.get(server) && !avoided.get(server)) {
+                target = server;
+                isDisconnected = false;
+                return;
+            }
+        }
+        isDisconnected = true;
+        nextAttemptNanos = context.monotonicNanos() + retryNanos;
+    }
+
+    /** Sends the handshake, which is idempotent, to each server in turn. */
+    private void sendHandshake(NodeContext context) {
+        RaftMessage handshake = requests.handshake();
+        if (handshake != null) {
+            context.send(handshakeTarget, handshake);
+        }
+        do {
+            handshakeTarget = (handshakeTarget + 1) % servers;
+        } while (!options.isEndpoint(handshakeTarget));
+        nextAttemptNanos = context.monotonicNanos() + options.searchInterval().toNanos();
+    }
+
+    private void sendDeferred(NodeContext context) {
+        for (long sequence = pending.firstUnanswered(); sequence < pending.nextSequence(); sequence++) {
+            Pending operation = pending.of(sequence);
+            if (operation != null && operation.server == NOBODY) {
+                send(context, operation);
+            }
+        }
+        setTimer(context);
+    }
+
+    /** Sends an operation, unless operations are deferred. */
+    private void send(NodeContext context, Pending operation) {
+        if (isOpening || isDisconnected) {
+            return;
+        }
+        long now = context.monotonicNanos();
+        pending.sent(operation, now);
+        operation.server = target;
+        context.send(target, requests.request(operation, pending.firstUnanswered()));
+        if (target != home && !closed.get(home) && now >= nextCheckNanos) {
+            nextCheckNanos = now + retryNanos;
+            context.send(home, new ReadinessCheck(timer == RaftTimer.READ_RETRY));
+        }
+    }
+
+    private void setTimer(NodeContext context) {
+        Pending oldest = pending.oldest();
+        long deadline = oldest == null ? Long.MAX_VALUE : oldest.invokedNanos + lifetimeNanos;
+        if (isOpening || isDisconnected) {
+            deadline = Math.min(deadline, nextAttemptNanos);
+        }
+        if (deadline < Long.MAX_VALUE) {
+            timerSet = true;
+            context.setTimer(timer, Math.max(0, deadline - context.monotonicNanos()));
+        }
+    }
+}

@@ -1,0 +1,410 @@
+package dev.lockstep.raft.client;
+
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.raft.RaftMessage.NOBODY;
+
+import dev.lockstep.flow.Allowance;
+import dev.lockstep.flow.RequestWindow;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.raft.RaftMessage;
+import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.raft.RaftTimer;
+import dev.lockstep.raft.client.PendingOperations.Pending;
+import dev.lockstep.statemachine.KeepAlive;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A channel that retries each operation until it completes.
+ *
+ * <p>While the server responds, operations are sent immediately and retried after the retry timeout. If the server
+ * rejects them, or is silent for a retry timeout, the client starts a {@link LeaderSearch}. It probes one server after
+ * another with a single request, and defers the other operations until it gets a response. A
+ * {@link RequestWindow} then paces the backlog.
+ *
+ * <p>A channel targets either the leader or a fixed home server. A leader channel follows leader hints. A home channel
+ * fails over when the home server does not respond, periodically sends it a duplicate of a request, and fails back when
+ * it responds.
+ */
+final class RequestChannel implements ClientChannel {
+
+    private final RequestFactory requests;
+    private final RaftTimer timer;
+    private final LeaderSearch search;
+    private final int home;
+    private final RaftOptions routing;
+    private final Backoff backoff;
+    private final Allowance allowance;
+    private final RequestWindow window;
+    private final long retryNanos;
+    private final long searchNanos;
+    private final long giveUpNanos;
+
+    private PendingOperations pending = new PendingOperations();
+    private int target;
+
+    /** The server to which the operations in flight were sent, unless it has rejected one. */
+    private int loadedServer = NOBODY;
+
+    /** The latest time at which a completed operation was admitted. An earlier one has been overtaken. */
+    private long servedNanos;
+
+    private long lastCompletionNanos;
+    /** The latest keep-alive that has replaced a heavy write as the probe of a search. */
+    private @Nullable Pending lightProbe;
+
+    private boolean searching;
+    private long searchDeadlineNanos;
+    private long lastResponseNanos;
+    private long triedHomeNanos;
+    private boolean timerSet;
+
+    /** Creates a channel to server {@code home}, or to the leader if that is {@link RaftMessage#NOBODY}. */
+    RequestChannel(
+            RaftOptions options, int servers, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
+        this.requests = requests;
+        this.timer = timer;
+        this.home = home;
+        this.allowance = allowance;
+        routing = options;
+        backoff = new Backoff(options);
+        retryNanos = options.retryTimeout().toNanos();
+        window = new RequestWindow(
+                allowance, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
+        search = new LeaderSearch(servers, retryNanos);
+        searchNanos = options.searchInterval().toNanos();
+        giveUpNanos = options.giveUpAfter().toNanos();
+    }
+
+    /** Builds the messages of a channel. */
+    interface RequestFactory {
+
+        /** Returns the handshake that must complete before any operation is sent, or null if none is needed. */
+        @Nullable
+        RaftMessage handshake();
+
+        /** Returns the request message for an operation. */
+        RaftMessage request(Pending operation, long firstUnanswered);
+    }
+
+    @Override
+    public void startWith(int server) {
+        target = server;
+    }
+
+    @Override
+    public int target() {
+        return target;
+    }
+
+    @Override
+    public void open(NodeContext context) {
+        searching = true;
+        search.begin(context, target);
+        probe(context);
+    }
+
+    @Override
+    public void add(NodeContext context, Invoke invoke) {
+        pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos());
+        allowance.recordRequest(invoke.operation().sizeBytes());
+        sendDeferred(context);
+        if (!timerSet) {
+            setTimer(context);
+        }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return pending.isEmpty();
+    }
+
+    @Override
+    public @Nullable Pending pendingOperation(long sequence) {
+        return pending.of(sequence);
+    }
+
+    @Override
+    public void recordResponse(NodeContext context, int from) {
+        if (from == target) {
+            lastResponseNanos = context.monotonicNanos();
+        }
+    }
+
+    @Override
+    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
+        lastCompletionNanos = context.monotonicNanos();
+        allowance.recordResponse(outcome.sizeBytes());
+        if (operation.isInFlight) {
+            servedNanos = Math.max(servedNanos, operation.admittedNanos);
+            window.onResponse(
+                    operation.othersInFlight, context.monotonicNanos() - operation.admittedNanos, pending.size());
+        }
+        pending.remove(operation);
+        onServerFound(context, from);
+        sendDeferred(context);
+        if (backoff.onCompleted(context.monotonicNanos() - operation.invokedNanos)) {
+            setTimer(context);
+        }
+    }
+
+    /**
+     * Handles a response to an operation that is no longer pending. A search probes with the oldest operation, which
+     * under steady load is always about to be abandoned, so a late response must end the search too.
+     */
+    @Override
+    public void onLateResponse(NodeContext context, int from) {
+        if (searching && giveUpNanos > 0 && !pending.isEmpty()) {
+            onServerFound(context, from);
+        }
+    }
+
+    @Override
+    public void onTimedOut(NodeContext context, long sequence) {
+        Pending operation = pending.of(sequence);
+        if (operation != null) {
+            pending.remove(operation);
+            abandon(context, operation, "request timed out");
+            sendDeferred(context);
+        }
+    }
+
+    /** Ends the search at a server that has responded, and sends the deferred operations there. */
+    @Override
+    public void onServerFound(NodeContext context, int server) {
+        search.found();
+        if (searching) {
+            searching = false;
+            switchTo(context, routing.isEndpoint(server) ? server : target);
+        } else if (server == home) {
+            target = home;
+            loadedServer = home;
+        }
+    }
+
+    /** Handles a rejection: follows the leader hint, or starts a search if there is no usable hint (§8). */
+    @Override
+    public void onRejected(NodeContext context, int from, long term, int leaderHint) {
+        loadedServer = from == loadedServer ? NOBODY : loadedServer;
+        search.rejectedBy(from);
+        if (from != target && !searching) {
+            return;
+        }
+        if (home == NOBODY && search.shouldFollow(term, leaderHint, context.monotonicNanos())) {
+            if (searching) {
+                target = leaderHint;
+                probe(context);
+            } else {
+                switchTo(context, leaderHint);
+            }
+        } else if (!searching) {
+            startSearch(context);
+            searchDeadlineNanos = context.monotonicNanos() + searchNanos;
+            setTimer(context);
+        }
+    }
+
+    @Override
+    public void reopen(NodeContext context, String reason) {
+        pending = pending.retainUnsent(operation -> abandon(context, operation, reason));
+        open(context);
+    }
+
+    /** Abandons expired operations, then continues the search or retries overdue operations. */
+    @Override
+    public void onTimeout(NodeContext context) {
+        timerSet = false;
+        abandonOverdue(context);
+        if (searching) {
+            if (context.monotonicNanos() >= searchDeadlineNanos) {
+                probeNext(context);
+            }
+        } else {
+            retryOverdue(context);
+            sendDeferred(context);
+        }
+        setTimer(context);
+    }
+
+    @Override
+    public void checkState() {
+        Pending first = pending.oldest();
+        check(timerSet || (first == null && !searching), "a timer runs while an operation or a search is pending");
+        check(
+                searching || pending.inFlight() == pending.size() || !window.admits(pending.inFlight()),
+                "operations are deferred only during a search or while the window is full");
+        Pending due = pending.leastRecentlySent();
+        check(
+                due == null ? pending.inFlight() == 0 : pending.of(due.sequence) == due,
+                "exactly the pending operations are retried");
+    }
+
+    private void abandonOverdue(NodeContext context) {
+        long now = context.monotonicNanos();
+        Pending oldest = pending.oldest();
+        boolean isSilent = false;
+        while (giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= giveUpNanos) {
+            isSilent |= oldest.isInFlight && lastResponseNanos < oldest.sentNanos;
+            pending.remove(oldest);
+            abandon(context, oldest, "no answer in time");
+            window.suspend();
+            oldest = pending.oldest();
+        }
+        // Operations that expire before their retry would otherwise never start a search.
+        if (isSilent
+                && !searching
+                && giveUpNanos <= backoff.timeoutNanos()
+                && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context)) {
+            startSearch(context);
+            probeNext(context);
+        }
+    }
+
+    private static void abandon(NodeContext context, Pending operation, String reason) {
+        if (operation.isInvoked()) {
+            context.emit(new ClientEvent.Abandoned(operation.operationId, reason));
+        }
+    }
+
+    private void retryOverdue(NodeContext context) {
+        long now = context.monotonicNanos();
+        Pending overdue = pending.leastRecentlySent();
+        long timeoutNanos = backoff.timeoutNanos();
+        if (overdue == null || now - overdue.sentNanos < timeoutNanos) {
+            return;
+        }
+        backoff.onRetry(context);
+        window.enforce();
+        if (lastResponseNanos < overdue.sentNanos) {
+            startSearch(context);
+            probeNext(context);
+            return;
+        }
+        while (overdue != null && now - overdue.sentNanos >= timeoutNanos) {
+            if (isQueued(overdue)) {
+                pending.sent(overdue, now);
+            } else {
+                send(context, overdue);
+            }
+            overdue = pending.leastRecentlySent();
+        }
+    }
+
+    /** Returns whether an overdue operation is part of a large backlog that the server is completing in order. */
+    private boolean isQueued(Pending overdue) {
+        return allowance.isExceededBy(pending.inFlight())
+                && lastCompletionNanos >= overdue.sentNanos
+                && servedNanos <= (allowance.isHeavy() ? overdue.transmittedNanos : overdue.admittedNanos);
+    }
+
+    private void startSearch(NodeContext context) {
+        if (!searching) {
+            searching = true;
+            search.begin(context, target);
+            if (allowance.isHeavy() && target == loadedServer) {
+                search.tryAwait(target, context.monotonicNanos());
+            }
+            if (home == NOBODY) {
+                context.emit(new RaftEvent.LeaderSearched(target));
+            }
+        }
+    }
+
+    private void probeNext(NodeContext context) {
+        do {
+            target = search.next();
+        } while (!routing.isEndpoint(target));
+        probe(context);
+    }
+
+    /** Probes the target with a single request: the handshake if there is one, or else the oldest operation. */
+    private void probe(NodeContext context) {
+        RaftMessage handshake = requests.handshake();
+        Pending oldest = pending.oldest();
+        if (handshake != null) {
+            context.send(target, handshake);
+        } else if (oldest != null && allowance.isHeavy()) {
+            probeLightly(context, oldest);
+        } else if (oldest != null) {
+            send(context, oldest);
+        } else {
+            searching = false;
+        }
+        searchDeadlineNanos = context.monotonicNanos() + searchNanos;
+        setTimer(context);
+    }
+
+    /** A copy of a heavy request or its response in every search interval would fill the NICs. */
+    private void probeLightly(NodeContext context, Pending oldest) {
+        if (timer == RaftTimer.RETRY) {
+            Pending probe = lightProbe;
+            if (probe == null || pending.of(probe.sequence) != probe) {
+                probe = pending.add(PendingOperations.INTERNAL_ID, KeepAlive.INSTANCE, context.monotonicNanos());
+                lightProbe = probe;
+            }
+            send(context, probe);
+        } else if (search.tryAwait(target, context.monotonicNanos())) {
+            send(context, oldest);
+        }
+    }
+
+    /** Makes a server the target, and sends it the pending operations, unless many of them wait in its inbox already. */
+    private void switchTo(NodeContext context, int server) {
+        target = server;
+        if (server != loadedServer) {
+            Pending oldest = pending.oldest();
+            window.leaderChanged(oldest == null ? 0 : context.monotonicNanos() - oldest.invokedNanos);
+        }
+        if (server != loadedServer || !allowance.isExceededBy(pending.inFlight())) {
+            pending.deferAll();
+        }
+        loadedServer = server;
+        sendDeferred(context);
+        setTimer(context);
+    }
+
+    /** Sends deferred operations in order, as far as the window allows. */
+    private void sendDeferred(NodeContext context) {
+        while (!searching && pending.inFlight() < pending.size() && window.admits(pending.inFlight())) {
+            loadedServer = pending.inFlight() == 0 ? target : loadedServer;
+            send(context, pending.oldestDeferred());
+        }
+    }
+
+    private void send(NodeContext context, Pending operation) {
+        long now = context.monotonicNanos();
+        RaftMessage request = requests.request(operation, pending.firstUnanswered());
+        pending.sent(operation, now);
+        operation.transmittedNanos = now;
+        context.send(target, request);
+        if (target == home) {
+            triedHomeNanos = now;
+        } else if (home != NOBODY && now - triedHomeNanos >= retryNanos) {
+            triedHomeNanos = now;
+            context.send(home, request);
+        }
+    }
+
+    /** Sets the timer to the earliest deadline: the next probe, a retry, or the expiry of an operation. */
+    private void setTimer(NodeContext context) {
+        long deadline = Long.MAX_VALUE;
+        Pending leastRecentlySent = pending.leastRecentlySent();
+        if (searching) {
+            deadline = searchDeadlineNanos;
+        } else if (leastRecentlySent != null) {
+            deadline = leastRecentlySent.sentNanos + backoff.timeoutNanos();
+        }
+        Pending oldest = pending.oldest();
+        if (giveUpNanos > 0 && oldest != null) {
+            deadline = Math.min(deadline, oldest.invokedNanos + giveUpNanos);
+        }
+        if (deadline < Long.MAX_VALUE) {
+            timerSet = true;
+            context.setTimer(timer, Math.max(0, deadline - context.monotonicNanos()));
+        }
+    }
+}
