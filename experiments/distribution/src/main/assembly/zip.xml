@@ -38,7 +38,7 @@
       <includes>
         <include>LICENSE</include>
         <include>docs/**</include>
-        <!-- What the manual links to; .ci/program checks the links. -->
+        <!-- What the manual links to; ManualLinksTest and .ci/program check the links. -->
         <include>CONTRIBUTING.md</include>
         <include>notebooks/README.md</include>
         <include>notebooks/*.ipynb</include>

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualLinksTest {
 
@@ -51,6 +52,67 @@ class ManualLinksTest {
 
         write(root.resolve(name), text.formatted(dead));
         assertThat(DeadLinks.in(root)).containsExactly(name + ": " + dead);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sim-kernel", "protocols", "network-models"})
+    void everyClassAndMethodInAReadingOrderExists(String module) throws IOException {
+        assertThat(ReadingOrder.missingNames(Page.read(ROOT.resolve(module + "/README.md"))))
+                .as("names in %s/README.md without a link to a source that declares them", module)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [`Gone`](Gone.java) | Gone
+            [`Gone`](Log.java) | Gone
+            `Gone` | Gone
+            [`Log.gone`](Log.java) | Log.gone
+            [`Log.gone()`](Log.java) | Log.gone
+            `gone()` | Log.gone
+            """)
+    void aPlantedNameInAReadingOrderIsFound(String planted, String missing, @TempDir Path root) throws IOException {
+        write(root.resolve("Log.java"), """
+                class Log {
+                    int size = gone();
+
+                    // calls gone()
+                    int append() {
+                        return gone();
+                    }
+                }
+                """);
+        Page page = new Page(
+                root.resolve("README.md"), List.of("[`Log`](Log.java), [`Log.append`](Log.java), `append()`", planted));
+
+        assertThat(ReadingOrder.missingNames(page)).containsExactly(missing);
+    }
+
+    @Test
+    void thePagesInTheZipLinkOnlyToFilesInTheZip() throws IOException {
+        assertThat(ZipLinks.dead(ROOT))
+                .as("links to files that %s leaves out", ZipLinks.DESCRIPTOR)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            docs/guide/a.md | protocols/README.md
+            docs/a.md | docs/build-site
+            notebooks/kernel/A.java | notebooks/kernel/a.txt
+            notebooks/a.ipynb | notebooks/old/a.ipynb
+            experiments/examples/a/pom.xml | experiments/examples/a/run.sh
+            LICENSE | lockstep
+            """)
+    void aPlantedLinkOutOfTheZipIsFound(String included, String omitted, @TempDir Path root) throws IOException {
+        write(root.resolve(ZipLinks.DESCRIPTOR), Files.readString(ROOT.resolve(ZipLinks.DESCRIPTOR)));
+        write(root.resolve(ZipLinks.MODULE + "/src/main/zip/README.md"), "[a](licences) [b](docs/page.md#b)");
+        write(root.resolve(ZipLinks.MODULE + "/src/main/licences/MIT.txt"), "");
+        write(root.resolve(included), "");
+        write(root.resolve(omitted), "[a](gone.md)");
+        write(root.resolve("docs/page.md"), "[a](../%s) [b](../%s)".formatted(included, omitted));
+
+        assertThat(ZipLinks.dead(root)).containsExactly("docs/page.md: ../" + omitted);
     }
 
     @ParameterizedTest
