@@ -47,7 +47,7 @@ class StoredIdentityTest {
 
         assertThat(explore(scenario, "1", release + "/explore-" + name))
                 .startsWith("0")
-                .contains("all 1 runs already completed");
+                .contains("1 run already completed");
     }
 
     @Test

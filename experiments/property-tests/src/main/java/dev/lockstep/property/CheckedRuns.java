@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckSummary.Total;
 import dev.lockstep.scenario.KnownFailure;
@@ -37,10 +38,12 @@ record CheckedRuns(Scenario scenario, CheckSummary summary) {
                         && check.runs().passed() < check.runs().total())
                 .forEach(check -> lines.add(String.format(
                         Locale.ROOT,
-                        "note: %s is UNDECIDED in %,d of %,d runs: %s",
+                        "note: %s is UNDECIDED in %s: %s",
                         check.name(),
-                        check.runs().total() - check.runs().passed(),
-                        check.runs().total(),
+                        NumberFormats.countedOf(
+                                check.runs().total() - check.runs().passed(),
+                                check.runs().total(),
+                                "run"),
                         check.reason())));
         lines.addAll(CheckText.knownFailures(summary));
         return lines;

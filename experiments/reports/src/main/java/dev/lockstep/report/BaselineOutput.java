@@ -5,6 +5,7 @@ import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.CaseComparison;
 import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cost.CostComparison;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
@@ -58,7 +59,8 @@ public final class BaselineOutput implements SweepOutput {
         int cases = execution.plan().cells().size();
         int seeds = execution.plan().seeds().count();
         out.println("baseline   " + cases + (cases == 1 ? " case x " : " cases x ") + seeds
-                + (seeds == 1 ? " seed = " : " seeds = ") + execution.plan().runs() + " runs");
+                + (seeds == 1 ? " seed = " : " seeds = ")
+                + NumberFormats.counted(execution.plan().runs(), "run"));
     }
 
     @Override

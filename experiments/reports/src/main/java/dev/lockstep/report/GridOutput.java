@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.analysis.AnalysisColumns;
 import dev.lockstep.analysis.Questions;
 import dev.lockstep.analysis.SweepAnalysis;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.sweep.Axis;
@@ -57,7 +58,7 @@ public record GridOutput(SweepExecution execution, List<String> measures, SweepA
                 ? ""
                 : ", of which shard " + plan.shard().text() + " has " + plan.runs();
         out.println("sweep   scenario " + plan.title() + (fixed.isEmpty() ? "" : " with " + fixed) + "   " + sizes
-                + seeds + (seeds == 1 ? " seed = " : " seeds = ") + runs + " runs" + shard);
+                + seeds + (seeds == 1 ? " seed = " : " seeds = ") + NumberFormats.counted(runs, "run") + shard);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
@@ -200,9 +201,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     public static String verification(FailureRate rate) {
         return String.format(
                 Locale.ROOT,
-                "it occurred in %,d of %,d runs, so a fix is credible after %,d runs without it",
-                rate.failed(),
-                rate.runs(),
+                "it occurred in %s, so a fix is credible after %,d runs without it",
+                NumberFormats.countedOf(rate.failed(), rate.runs(), "run"),
                 cleanRunsNeeded(rate.failed(), rate.runs()));
     }
 
@@ -271,8 +271,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         double rate = hunt.runs() / Math.max(hunt.wallSeconds(), 1e-3);
         return String.format(
                 Locale.ROOT,
-                "%,d runs, %s runs/s, %,d protocol states",
-                hunt.runs(),
+                "%s, %s runs/s, %,d protocol states",
+                NumberFormats.counted(hunt.runs(), "run"),
                 String.format(Locale.ROOT, rate > 0 && rate < 0.1 ? "%.3f" : rate < 10 ? "%.1f" : "%.0f", rate),
                 hunt.states());
     }

@@ -50,11 +50,11 @@ final class ReportNumbers {
 
     /** Returns the suffix for a mean to which only some of the runs contributed; empty if all did. */
     static String coverage(long withValue, long runs) {
-        return withValue < runs ? " (" + integer(withValue) + " of " + integer(runs) + " runs)" : "";
+        return withValue < runs ? " (" + NumberFormats.countedOf(withValue, runs, "run") + ")" : "";
     }
 
     static String counted(long count, String noun) {
-        return integer(count) + " " + noun + (count == 1 ? "" : "s");
+        return NumberFormats.counted(count, noun);
     }
 
     /** Formats a signed percentage as mean ± half-width of the interval; empty for null. */

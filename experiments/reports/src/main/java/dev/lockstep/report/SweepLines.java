@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
@@ -78,9 +79,8 @@ public final class SweepLines {
     static Facts costFacts(String task, SweepResult result, int workers, double wallSeconds, double cpuSeconds) {
         String cost = String.format(
                 Locale.ROOT,
-                "%,d of %,d runs in %.2f s wall-clock with %d %s%s",
-                result.runs(),
-                result.plan().runs(),
+                "%s in %.2f s wall-clock with %d %s%s",
+                NumberFormats.countedOf(result.runs(), result.plan().runs(), "run"),
                 wallSeconds,
                 workers,
                 workers == 1 ? "worker" : "workers",

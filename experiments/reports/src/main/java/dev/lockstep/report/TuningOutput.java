@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.store.Capsule;
@@ -102,7 +103,8 @@ public final class TuningOutput {
 
     private void printFailedVerdict(PrintStream out) {
         if (!tuning.held()) {
-            out.println("A CHECK FAILED in " + tuning.failures().size() + " runs");
+            out.println("A CHECK FAILED in "
+                    + NumberFormats.counted(tuning.failures().size(), "run"));
         }
         report.rejectedFailures().ifPresent(verdict -> out.println(verdict.text()));
     }

@@ -4,6 +4,7 @@ import static dev.lockstep.tuning.Verdict.KEPT;
 import static dev.lockstep.tuning.Verdict.REVERTED;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -268,7 +269,8 @@ public final class TuningReport {
 
     private Verdict banner() {
         if (!tuning.held()) {
-            return Verdicts.failed("in " + tuning.failures().size() + " runs");
+            return Verdicts.failed(
+                    "in " + NumberFormats.counted(tuning.failures().size(), "run"));
         } else if (!tuning.keepsBounds()) {
             return new Verdict(Tone.BAD, "the bounds are not met");
         }

@@ -1,9 +1,9 @@
 package dev.lockstep.scenario;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,7 +40,7 @@ public final class ConsoleProgress implements ProgressListener {
 
     @Override
     public void reached(long runs, long allRuns, long events) {
-        update(String.format(Locale.ROOT, "%,d of %,d runs", runs, allRuns));
+        update(NumberFormats.countedOf(runs, allRuns, "run"));
     }
 
     /** Executes work on this thread while another one polls, so that lines also appear during a single long run. */

@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
@@ -132,9 +133,9 @@ final class ExplorationSession implements HuntListener {
             messages.println(String.format(
                     Locale.ROOT,
                     before.runs() == plan.runs()
-                            ? "all %,d runs already completed, %d found"
-                            : "resuming after %,d runs, %d found",
-                    before.runs(),
+                            ? (before.runs() == 1 ? "" : "all ") + "%s already completed, %d found"
+                            : "resuming after %s, %d found",
+                    NumberFormats.counted(before.runs(), "run"),
                     before.findings().size()));
             messages.flush();
         }
@@ -153,8 +154,8 @@ final class ExplorationSession implements HuntListener {
     public void ran(Hunt soFar) {
         String message = String.format(
                 Locale.ROOT,
-                "%,d runs, %,d states, %d found",
-                soFar.runs(),
+                "%s, %,d states, %d found",
+                NumberFormats.counted(soFar.runs(), "run"),
                 soFar.states(),
                 soFar.findings().size());
         double seconds = soFar.wallSeconds() - store.before().hunt().wallSeconds();

@@ -7,6 +7,7 @@ import dev.lockstep.bench.Grade;
 import dev.lockstep.bench.LongRuns;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.TextWriter;
@@ -79,7 +80,7 @@ final class BenchOutput implements SweepOutput {
         String last = alone == 0 ? "" : " and " + alone + " long-running, once each";
         out.println("bench   " + others + (others == 1 ? " case x " : " cases x ") + seeds
                 + (seeds == 1 ? " seed" : " seeds") + last + " = "
-                + execution.plan().runs() + " runs");
+                + NumberFormats.counted(execution.plan().runs(), "run"));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ShrinkSession;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.history.DuckDbLibrary;
 import dev.lockstep.history.ParquetFile;
 import dev.lockstep.recording.Recorder;
@@ -173,8 +174,7 @@ final class SweepSession {
     private SweepResult run(SweepSink sink, SweepProgress progress) {
         execution.forecasting(forecast -> session.status("expected     another " + forecast.text() + " at most with "
                 + execution.workers() + (execution.workers() == 1 ? " worker" : " workers") + ", estimated from "
-                + forecast.runs()
-                + " runs"));
+                + NumberFormats.counted(forecast.runs(), "run")));
 
         Supplier<SweepResult> runs = () -> execution.run(sink, progress::begin);
         return execution.isSimulatedLocally() ? session.expendable(runs) : runs.get();
@@ -208,8 +208,8 @@ final class SweepSession {
                     out -> collector.print(out, result, wallSeconds));
         }
         if (!result.isComplete()) {
-            session.status(
-                    "interrupted: " + result.runs() + " of " + execution.plan().runs() + " runs");
+            session.status("interrupted: "
+                    + NumberFormats.countedOf(result.runs(), execution.plan().runs(), "run"));
         } else if (!fits.isComplete()) {
             session.status("interrupted: runs of the equally good fits are missing");
         }

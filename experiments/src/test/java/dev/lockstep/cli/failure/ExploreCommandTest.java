@@ -59,7 +59,7 @@ class ExploreCommandTest {
         out.reset();
         assertThat(stale("1..2")).isEqualTo(ExitCode.FAILED);
         assertThat(text(out))
-                .contains("resuming after 1 runs, 1 found")
+                .contains("resuming after 1 run, 1 found")
                 .contains("2 runs")
                 .containsSubsequence("search ended: 2 runs", "replay ", "CHECKS FAILED in 1 way")
                 .doesNotContain("is broken");
@@ -70,7 +70,7 @@ class ExploreCommandTest {
     @Test
     void failFastEndsAtTheFirstFailureAndSaysHowToVerifyAFix() {
         assertThat(stale("1..50", "--fail-fast", "--jobs", "2")).isEqualTo(ExitCode.FAILED);
-        assertThat(text(out)).contains("search ended: 1 runs", "in 1 of 1 runs, so a fix is credible after 59 runs");
+        assertThat(text(out)).contains("search ended: 1 run,", "in 1 of 1 run, so a fix is credible after 59 runs");
     }
 
     @Test
@@ -83,7 +83,7 @@ class ExploreCommandTest {
         Files.writeString(capsule, Files.readString(capsule).replace("LOCAL_STALE", "READ_INDEX"));
         out.reset();
         assertThat(run("replay", capsule.toString())).isZero();
-        assertThat(text(out)).contains("one run proves little", "in 1 of 1 runs, so a fix is credible after 59 runs");
+        assertThat(text(out)).contains("one run proves little", "in 1 of 1 run, so a fix is credible after 59 runs");
     }
 
     @Test

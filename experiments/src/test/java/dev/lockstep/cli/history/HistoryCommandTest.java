@@ -230,7 +230,7 @@ class HistoryCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out).contains("all checks held");
         assertThat(output.err)
-                .startsWith("lockstep: 1 of 1 runs are not saved in the run database")
+                .startsWith("lockstep: 1 of 1 run is not saved in the run database")
                 .hasLineCount(1);
     }
 

@@ -109,9 +109,9 @@ class BenchCommandTest {
         Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo");
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out)
-                .startsWith("bench   0 cases x 2 seeds and 1 long-running, once each = 1 runs\n")
+                .startsWith("bench   0 cases x 2 seeds and 1 long-running, once each = 1 run\n")
                 .containsPattern("long run .*growth")
-                .contains("1 of 1 runs");
+                .contains("1 of 1 run in");
         JsonNode run = LockstepMapper.json()
                 .readTree(executeInNewJvm("bench", "--suite", suite, "--case", "quick-echo", "--json").out)
                 .get("longRuns")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class EndedSweepTest {
         int runs = wholeRows();
         assertThat(Files.readString(folder.resolve("output.txt")))
                 .contains("95 % confidence interval")
-                .contains("interrupted: " + runs + " of 1000000 runs")
+                .contains("interrupted: " + NumberFormats.integer(runs) + " of 1,000,000 runs")
                 .doesNotContain("Exception");
         assertThat(rows("cells.csv").get(1)).startsWith("0," + runs + ",0,operationsPerSecond," + runs + ",");
     }

@@ -54,7 +54,7 @@ class SweepCommandTest {
     void oneSeedHasAMeanAndNoInterval() {
         Output output = sweep("--seeds", "7");
         assertThat(output.out)
-                .contains("1 seed = 1 runs")
+                .contains("1 seed = 1 run\n")
                 .contains("a confidence interval requires at least two seeds")
                 .doesNotContain("±");
     }

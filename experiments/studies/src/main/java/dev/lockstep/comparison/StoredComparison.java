@@ -2,6 +2,7 @@ package dev.lockstep.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
@@ -174,7 +175,8 @@ public final class StoredComparison {
         List<StoredRun> failures = runs.stream().filter(run -> !run.held()).toList();
         if (!failures.isEmpty()) {
             failedRuns.addAll(failures);
-            notes.add("A CHECK FAILED in " + failures.size() + " of " + runs.size() + " runs of " + side.folder());
+            notes.add("A CHECK FAILED in " + NumberFormats.countedOf(failures.size(), runs.size(), "run") + " of "
+                    + side.folder());
         }
     }
 
@@ -186,8 +188,8 @@ public final class StoredComparison {
                     .flatMap(run -> run.undecided().stream())
                     .distinct()
                     .collect(Collectors.joining(", "));
-            notes.add(
-                    "UNDECIDED: " + checks + " in " + open.size() + " of " + runs.size() + " runs of " + side.folder());
+            notes.add("UNDECIDED: " + checks + " in " + NumberFormats.countedOf(open.size(), runs.size(), "run")
+                    + " of " + side.folder());
         }
         undecided += open.size();
     }
@@ -228,12 +230,12 @@ public final class StoredComparison {
 
     private void noteExcluded(StoredSide side, int runs) {
         if (runs > pairs) {
-            notes.add("excluded: " + (runs - pairs) + " runs of " + side.folder()
+            notes.add("excluded: " + NumberFormats.counted(runs - pairs, "run") + " of " + side.folder()
                     + " with no counterpart that has the same parameters and seed");
         }
         if (!side.sweep().complete()) {
-            notes.add(side.folder() + " is not complete: it has " + runs + " of "
-                    + side.sweep().runs() + " runs");
+            notes.add(side.folder() + " is not complete: it has "
+                    + NumberFormats.countedOf(runs, side.sweep().runs(), "run"));
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Enums;
 import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.explore.store.Format1Hash;
 import dev.lockstep.node.Internal;
@@ -368,7 +369,7 @@ public record HuntFile(
     private Optional<String> differenceFrom(HuntPlan plan, Path file) {
         if (!hasSameCompletedSeeds(plan)) {
             return Optional.of("other seeds (--seeds changed from " + seeds + " to "
-                    + plan.seeds().text() + ", after " + runs + " runs)");
+                    + plan.seeds().text() + ", after " + NumberFormats.counted(runs, "run") + ")");
         }
         String other = "another scenario, --set or --strategy (";
         Integer requested = plan.scenario().runtimeRevision();

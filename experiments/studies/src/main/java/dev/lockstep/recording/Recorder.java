@@ -1,6 +1,7 @@
 package dev.lockstep.recording;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -126,7 +127,9 @@ public final class Recorder implements SweepSink, AutoCloseable {
             }
         }
         if (files != null && reason != null) {
-            warnings.accept((lost == 0 ? "the end of this session is" : lost + " of " + runs + " runs are")
+            warnings.accept((lost == 0
+                            ? "the end of this session is"
+                            : NumberFormats.countedOf(lost, runs, "run") + (lost == 1 ? " is" : " are"))
                     + " not saved in the run database " + files.store() + ": " + reason);
         }
     }

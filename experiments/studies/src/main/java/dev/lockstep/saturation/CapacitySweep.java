@@ -1,6 +1,7 @@
 package dev.lockstep.saturation;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
@@ -57,8 +58,8 @@ public final class CapacitySweep {
     public List<CellCapacity> run(int workers, Consumer<String> progress, Function<Cell, SweepSink> sinks) {
         ProgressListener listener = ProgressListener.both(
                 ProgressListener.cancellingWhen(() -> isOver),
-                ProgressListener.polling(() -> progress.accept(
-                        endedCells + " of " + cells.size() + " searches done, " + endedRuns + " runs")));
+                ProgressListener.polling(() -> progress.accept(endedCells + " of " + cells.size() + " searches done, "
+                        + NumberFormats.counted(endedRuns.get(), "run"))));
         // cells come first, because most runs of one search depend on the previous run
         int cellsAtOnce = Math.min(workers, cells.size());
         OrderedExecutor<CellCapacity> pool = new OrderedExecutor<>("capacity-worker", cellsAtOnce);

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.AtomicFiles;
@@ -181,7 +182,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     public SweepSink saving(SweepExecution execution, boolean isResumed, Consumer<String> status, SweepSink first) {
         if (isResumed) {
             execution.goingOnFrom(kept);
-            status.accept("resumed      after " + kept.count() + " runs saved in " + directory);
+            status.accept(
+                    "resumed      after " + NumberFormats.counted(kept.count(), "run") + " saved in " + directory);
         }
         useVersionsOf(execution);
         return new Both(first, this);

@@ -26,6 +26,16 @@ public final class NumberFormats {
         return String.format(Locale.ROOT, "%,d", value);
     }
 
+    /** Formats a count with a noun that has a regular plural, as in {@code 1 run} and {@code 2 runs}. */
+    public static String counted(long count, String noun) {
+        return integer(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Formats a part of a count, as in {@code 1 of 2 runs}. */
+    public static String countedOf(long part, long count, String noun) {
+        return integer(part) + " of " + counted(count, noun);
+    }
+
     /** Formats a number with a fixed number of decimal places. */
     public static String fixed(double value, int decimals) {
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);
