@@ -46,6 +46,11 @@ public final class GrowthReport {
         return count(Grade.FLAGGED) + count(Grade.FAILED) > 0;
     }
 
+    /** Returns whether any row was measured and found within its limits. */
+    public boolean hasPassedRow() {
+        return count(Grade.OK) > 0;
+    }
+
     /** Returns the verdict and what the flagged rows show. */
     public Summary summary() {
         return new Summary()

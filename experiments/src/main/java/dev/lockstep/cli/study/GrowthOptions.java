@@ -106,7 +106,12 @@ final class GrowthOptions {
                     rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum(),
                     session);
         }
-        return rows.size() < planned.size() ? ExitCode.INTERRUPTED : ExitCode.HELD;
+        if (rows.size() < planned.size()) {
+            return ExitCode.INTERRUPTED;
+        }
+        return report.hasPassedRow()
+                ? ExitCode.HELD
+                : ExitCode.noVerdict("every row is undecided or not applicable", session);
     }
 
     private List<Supplier<GrowthRow>> plan(List<String> protocols, List<String> assignments, boolean isQuick) {

@@ -52,7 +52,11 @@ class GrowthCommandTest {
     @Tag("ci")
     @Test
     void aRunThatExceedsItsBudgetIsUndecided() {
-        assertThat(execute(ONE_ROW + "echo --budget 1ns").out).contains("exceeded its CPU budget", "1 undecided");
+        Output output = execute(ONE_ROW + "echo --budget 1ns");
+
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.err).contains("every row is undecided or not applicable", "no verdict");
+        assertThat(output.out).contains("exceeded its CPU budget", "1 undecided");
     }
 
     @Tag("ci")
@@ -77,8 +81,17 @@ class GrowthCommandTest {
     void aProtocolWithoutOperationsHasNoRateToVary() {
         Output output = execute("bench --growth --quick --protocol swim --condition loaded");
 
-        assertThat(output.exitCode).isZero();
+        assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.out).contains("n/a", "no client operations", "0 ok", "1 not applicable");
+    }
+
+    @Tag("ci")
+    @Test
+    void oneMeasuredRowGivesAVerdict() {
+        Output output = execute(ONE_ROW + "echo --condition mass-crash");
+
+        assertThat(output.out).contains("1 ok", "1 not applicable");
+        assertThat(output.exitCode).isZero();
     }
 
     @Test
