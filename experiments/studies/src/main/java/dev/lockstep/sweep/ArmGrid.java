@@ -71,7 +71,7 @@ public final class ArmGrid {
      */
     public ArmGrid arm(String name, ScenarioTree scenario) {
         if (arms.putIfAbsent(name, scenario) != null) {
-            throw new InvalidInputException("arm=" + name + " must appear only once");
+            throw new InvalidInputException("arm=" + Redaction.ofText(name) + " must appear only once");
         }
         return this;
     }
@@ -130,7 +130,8 @@ public final class ArmGrid {
 
     /** Returns the cells of one arm in one variant. On an error, adds to {@code problems} and returns no cells. */
     private List<Cell> grid(Variant variant, String arm, ScenarioTree tree, Set<String> problems) {
-        String where = "arm " + arm + (variants.isEmpty() ? "" : ", variant " + variant.name()) + ": ";
+        String where =
+                "arm " + Redaction.ofText(arm) + (variants.isEmpty() ? "" : ", variant " + variant.name()) + ": ";
         List<Cell> cells = new ArrayList<>();
         try {
             for (Cell cell : GridValidator.cells(tree.with(variant.assignments()), axes, computed)) {

@@ -140,7 +140,9 @@ final class GridValidator {
         boolean namesAll = blamed.stream()
                 .map(assignment -> assignment.substring(0, assignment.indexOf('=') + 1))
                 .allMatch(problem::contains);
-        return namesAll ? problem : problem + " (with " + String.join(" ", blamed) + ")";
+        return namesAll
+                ? problem
+                : problem + " (with " + String.join(" ", Redaction.ofArguments(List.copyOf(blamed))) + ")";
     }
 
     /** Reports cells whose values are written differently but produce the same scenario. */
@@ -164,6 +166,7 @@ final class GridValidator {
     private static String differing(Cell cell, Cell other) {
         return cell.assignments().stream()
                 .filter(assignment -> !other.assignments().contains(assignment))
+                .map(Redaction::ofText)
                 .collect(Collectors.joining(" "));
     }
 

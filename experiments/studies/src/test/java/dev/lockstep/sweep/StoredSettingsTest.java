@@ -73,6 +73,31 @@ class StoredSettingsTest {
                 .hasMessageStartingWith("with --shard, settings must be valid on their own and varied by name");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            settings={auth-token: hunter2a},{auth-token: hunter2b} | must not produce the same scenario
+            settings={election-timeout: 1, auth-token: hunter2},{} | election-timeout
+            """)
+    void anErrorAboutCellsHasNoSecret(String parameter, String message) {
+        assertThatThrownBy(() -> shard("etcd", parameter, ""))
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void anErrorAboutArmsHasNoSecret() {
+        String arm = "settings={election-timeout: 1, auth-token: hunter2}";
+        ScenarioTree tree = ScenarioTree.parse("preset: etcd").with(List.of(arm));
+        ArmGrid grid = new ArmGrid().arm(arm, tree);
+
+        assertThatThrownBy(() -> grid.arm(arm, tree))
+                .hasMessageContaining("only once")
+                .hasMessageNotContaining("hunter2");
+        assertThatThrownBy(() -> grid.prepare(Seeds.parse("1..2"), 1))
+                .hasMessageStartingWith("arm settings=")
+                .hasMessageNotContaining("hunter2");
+    }
+
     @Test
     void aSweepWhoseAxesHaveIgnoredValuesFromAnEarlierReleaseResumes() throws IOException {
         SweepPlan plan = shard("etcd", "settings={election-timeout: 600, auth-token: hunter2}", "");
