@@ -21,9 +21,6 @@ import java.util.regex.Pattern;
 public record RepeatedExceptions(List<String> sites) {
     public static final RepeatedExceptions NONE = new RepeatedExceptions(List.of());
 
-    private static final String NAME = "reported earlier: ";
-    private static final String ROW = KnownFailure.PREFIX + NAME;
-
     /** Returns these exceptions with that of a violation, if it is a logged one. */
     public RepeatedExceptions with(Violation violation) {
         String site = violation.facts().site();
@@ -41,21 +38,30 @@ public record RepeatedExceptions(List<String> sites) {
     public Scenario toleratedIn(Scenario scenario) {
         Checks checks = scenario.checks();
         for (String site : sites) {
-            checks = checks.withKnown(
-                    new KnownFailure(NAME + site, Pattern.quote(site) + "$", ExternalSystem.FORBIDDEN_LOG_LINES));
+            checks = checks.withKnown(entry(site));
         }
         return scenario.toBuilder().checks(checks).build();
     }
 
-    /** Passes on the site of each such exception in a run, and returns the outcomes of the run with those as failures. */
-    static List<CheckResult> count(List<CheckResult> outcomes, Consumer<String> occurred) {
+    private static KnownFailure entry(String site) {
+        return new KnownFailure(
+                "reported earlier: " + site, Pattern.quote(site) + "$", ExternalSystem.FORBIDDEN_LOG_LINES);
+    }
+
+    /** Passes on the site of each of these exceptions in a run, and returns the outcomes of the run with those as failures. */
+    List<CheckResult> count(List<CheckResult> outcomes, Consumer<String> occurred) {
         List<CheckResult> counted = new ArrayList<>(outcomes);
-        for (CheckResult row : outcomes) {
-            if (row.name().startsWith(ROW) && counted.remove(row) && row.status() == CheckStatus.UNDECIDED) {
-                occurred.accept(row.name().substring(ROW.length()));
-                counted.replaceAll(check -> check.name().equals(ExternalSystem.FORBIDDEN_LOG_LINES)
-                        ? new CheckResult(check.name(), CheckStatus.FAILED, check.examined(), check.unit(), row.name())
-                        : check);
+        for (String site : sites) {
+            String name = KnownFailure.PREFIX + entry(site).name();
+            for (CheckResult row : outcomes) {
+                String switchedOff = name + KnownFailure.SWITCHED_OFF + row.name();
+                counted.removeIf(check -> check.name().equals(switchedOff));
+                if (row.name().equals(name) && counted.remove(row) && row.status() == CheckStatus.UNDECIDED) {
+                    occurred.accept(site);
+                    counted.replaceAll(check -> check.name().equals(ExternalSystem.FORBIDDEN_LOG_LINES)
+                            ? new CheckResult(check.name(), CheckStatus.FAILED, check.examined(), check.unit(), name)
+                            : check);
+                }
             }
         }
         return counted;

@@ -31,6 +31,7 @@ public final class ResultAccumulator {
 
     private CheckSummary checks;
     private CoverageSummary coverage;
+    private RepeatedExceptions reported = RepeatedExceptions.NONE;
     private volatile boolean isDone;
 
     /** Resumes from earlier progress. */
@@ -44,7 +45,10 @@ public final class ResultAccumulator {
         events = hunt.events();
         cpuSecondsBefore = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
-        hunt.findings().forEach(variants::restore);
+        for (Finding finding : hunt.findings()) {
+            variants.restore(finding);
+            reported = reported.with(finding.capsule().violation());
+        }
     }
 
     long runs() {
@@ -68,13 +72,14 @@ public final class ResultAccumulator {
     }
 
     private void add(Tried tried, Set<Long> seen, List<CheckResult> outcomes) {
-        checks = checks.plus(RepeatedExceptions.count(outcomes, variants::countAt));
+        checks = checks.plus(reported.count(outcomes, variants::countAt));
         runs++;
         events += tried.events();
         runCpuSeconds += tried.cpuSeconds();
         states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
+            reported = reported.with(failure.violation());
             Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
             if (variants.add(finding, failure, coverage)) {
                 isDone = listener.stopsAtFailure();
