@@ -23,7 +23,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +48,9 @@ final class CallbackWatchdog implements AutoCloseable {
     /** The first attempts only interrupt the thread, which suffices if it is blocked. */
     private static final int INTERRUPTS = 3;
 
+    /** The least time between attempts. However small the budget is, a thread needs a core to respond to one. */
+    private static final long MIN_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     /** The calls to watch. The timer thread calls these methods. */
     interface Callbacks {
         /** Returns the call that a thread is executing, or null. */
@@ -66,9 +68,27 @@ final class CallbackWatchdog implements AutoCloseable {
         InvariantViolation abort(SimulationHooks.Running call, String caller, List<StackTraceElement> frames);
     }
 
+    /** Reads what the JVM knows about a thread. The readings depend on the machine's load, so tests replace them. */
+    interface Sampler {
+        Sampler JVM = new Sampler() {};
+
+        default long cpuNanos(Thread thread) {
+            return THREADS.getThreadCpuTime(thread.getId());
+        }
+
+        default Thread.State state(Thread thread) {
+            return thread.getState();
+        }
+
+        /** Returns whether a debugger can stop threads. */
+        default boolean mayBeSuspended() {
+            return DebugAgent.isLoaded();
+        }
+    }
+
     private final Callbacks callbacks;
     private final Consumer<InvariantViolation> onStuck;
-    private final BooleanSupplier mayBeSuspended;
+    private final Sampler sampler;
     private final Thread thread = Thread.currentThread();
     private final long budgetNanos;
     private final long pollNanos;
@@ -97,11 +117,8 @@ final class CallbackWatchdog implements AutoCloseable {
     private volatile @Nullable InvariantViolation violation;
 
     private CallbackWatchdog(
-            Callbacks callbacks,
-            Duration budget,
-            Consumer<InvariantViolation> onStuck,
-            BooleanSupplier mayBeSuspended) {
-        this.mayBeSuspended = mayBeSuspended;
+            Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck, Sampler sampler) {
+        this.sampler = sampler;
         this.callbacks = callbacks;
         this.onStuck = onStuck;
         this.budgetNanos = budget.toNanos();
@@ -116,15 +133,12 @@ final class CallbackWatchdog implements AutoCloseable {
      *     interrupt
      */
     static CallbackWatchdog start(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
-        return start(callbacks, budget, onStuck, DebugAgent::isLoaded);
+        return start(callbacks, budget, onStuck, Sampler.JVM);
     }
 
     static CallbackWatchdog start(
-            Callbacks callbacks,
-            Duration budget,
-            Consumer<InvariantViolation> onStuck,
-            BooleanSupplier mayBeSuspended) {
-        CallbackWatchdog watch = new CallbackWatchdog(callbacks, budget, onStuck, mayBeSuspended);
+            Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck, Sampler sampler) {
+        CallbackWatchdog watch = new CallbackWatchdog(callbacks, budget, onStuck, sampler);
         watch.schedulePoll();
         return watch;
     }
@@ -176,7 +190,8 @@ final class CallbackWatchdog implements AutoCloseable {
     }
 
     private void schedulePoll() {
-        Future<?> timer = TIMER.schedule(this::poll, pollNanos, TimeUnit.NANOSECONDS);
+        long delayNanos = attempts == 0 || running == null ? pollNanos : Math.max(pollNanos, MIN_ATTEMPT_NANOS);
+        Future<?> timer = TIMER.schedule(this::poll, delayNanos, TimeUnit.NANOSECONDS);
         next = timer;
         if (isClosed) {
             timer.cancel(false);
@@ -187,7 +202,7 @@ final class CallbackWatchdog implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        long cpuNow = THREADS.getThreadCpuTime(thread.getId());
+        long cpuNow = sampler.cpuNanos(thread);
         SimulationHooks.Running now = callbacks.runningOn(thread);
         if (now == null || !now.equals(running)) {
             running = now;
@@ -209,10 +224,10 @@ final class CallbackWatchdog implements AutoCloseable {
             boolean awaitsInput = cpuNow == polledCpuNanos
                     && !frames.isEmpty()
                     && frames.get(frames.size() - 1).isNativeMethod();
-            boolean isWaiting = worker == null && (awaitsInput || thread.getState() != Thread.State.RUNNABLE);
+            boolean isWaiting = worker == null && (awaitsInput || sampler.state(thread) != Thread.State.RUNNABLE);
             polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
-            long blockedNanos = mayBeSuspended.getAsBoolean() ? 0 : waitedNanos;
+            long blockedNanos = sampler.mayBeSuspended() ? 0 : waitedNanos;
             long usedNanos = cpuNow - cpuNanos + blockedNanos + delegatedNanos;
             commonFrames = commonFrames == null || !isSettled ? frames : commonPrefix(commonFrames, frames);
             isSettled = usedNanos >= budgetNanos / 2;
@@ -224,11 +239,12 @@ final class CallbackWatchdog implements AutoCloseable {
     }
 
     private void chargeFor(Thread worker) {
-        long nanos = THREADS.getThreadCpuTime(worker.getId());
+        long nanos = sampler.cpuNanos(worker);
         Long before = workerCpuNanos.put(worker.getId(), nanos);
         delegatedNanos += before == null ? 0 : Math.max(0, nanos - before);
         // a worker that waits for input is runnable, and uses no CPU time
-        waitedNanos += before != null && before == nanos && worker.getState() == Thread.State.RUNNABLE ? pollNanos : 0;
+        waitedNanos +=
+                before != null && before == nanos && sampler.state(worker) == Thread.State.RUNNABLE ? pollNanos : 0;
     }
 
     private void abort(SimulationHooks.Running call, List<StackTraceElement> frames) {

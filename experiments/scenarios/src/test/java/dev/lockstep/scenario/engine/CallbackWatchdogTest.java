@@ -17,9 +17,15 @@ class CallbackWatchdogTest {
     @ValueSource(booleans = {false, true})
     void aCallbackThatWaitsIsAbortedUnlessADebuggerMayHaveStoppedIt(boolean isDebugged) {
         WaitingCallback callback = new WaitingCallback();
+        CallbackWatchdog.Sampler sampler = new CallbackWatchdog.Sampler() {
+            @Override
+            public boolean mayBeSuspended() {
+                return isDebugged;
+            }
+        };
 
         try (CallbackWatchdog watchdog =
-                CallbackWatchdog.start(callback, Duration.ofMillis(100), stuck -> {}, () -> isDebugged)) {
+                CallbackWatchdog.start(callback, Duration.ofMillis(100), stuck -> {}, sampler)) {
             Uninterruptibles.awaitUninterruptibly(callback.polls);
 
             assertThat(watchdog.violation() == null).isEqualTo(isDebugged);

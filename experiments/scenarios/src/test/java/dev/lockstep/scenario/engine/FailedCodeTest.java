@@ -10,6 +10,7 @@ import dev.lockstep.host.NodeFailures;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.FaultyProtocol;
 import dev.lockstep.scenario.FaultyProtocol.Bug;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
@@ -23,7 +24,11 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,14 +75,53 @@ class FailedCodeTest {
 
     @ParameterizedTest
     @CsvSource({"BUSY, spin", "WAITING, await", "DELEGATING, spin"})
-    void isStoppedWhenACallbackHasUsedItsBudgetUp(Bug bug, String method) {
+    @Timeout(30)
+    void isStoppedInTheMethodThatUsesItsBudgetUp(Bug bug, String method) {
+        Run run = Runner.prepare(scenario(bug), 5);
+        NodeCallbacks callbacks =
+                new NodeCallbacks(run.simulation(), run.scenario().cluster());
+
+        try (CallbackWatchdog unused =
+                CallbackWatchdog.start(callbacks, Duration.ofMillis(100), stuck -> {}, new PlantedTime())) {
+            assertThat(run.execute(ProgressListener.NONE).violations())
+                    .singleElement()
+                    .extracting(Violation::detail)
+                    .asString()
+                    .contains(", receiving a message, does not return: it is in dev.lockstep.scenario.FaultyProtocol."
+                            + method + ", called by ");
+        }
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    /** Only the planted methods compute or wait, however long a thread takes to reach them. */
+    private static final class PlantedTime implements CallbackWatchdog.Sampler {
+        private final Map<Long, Long> nanosByThread = new TreeMap<>();
+
+        @Override
+        public long cpuNanos(Thread thread) {
+            // a thread whose clock stands still would seem to wait for input
+            return nanosByThread.merge(thread.getId(), isIn(thread, "spin") ? 10_000_000L : 1L, Long::sum);
+        }
+
+        @Override
+        public Thread.State state(Thread thread) {
+            return isIn(thread, "await") ? thread.getState() : Thread.State.RUNNABLE;
+        }
+
+        private static boolean isIn(Thread thread, String method) {
+            return Stream.of(thread.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(FaultyProtocol.class.getName())
+                            && frame.getMethodName().equals(method));
+        }
+    }
+
+    /** A callback that computes is charged CPU time, which does not pass while it waits for a core. */
+    @Test
+    void thatExceedsTheConfiguredBudgetReplaysTheSame() {
+        assertPassed(Runner.run(scenario(Bug.NONE), 5)); // loads the classes outside the budget
         System.setProperty(CallbackWatchdog.PROPERTY, "200ms");
         try {
-            isAViolationThatReplaysTheSame(
-                    bug,
-                    "node-failed",
-                    ", receiving a message, does not return: it is in dev.lockstep.scenario.FaultyProtocol." + method
-                            + ", called by ");
+            isAViolationThatReplaysTheSame(Bug.BUSY, "node-failed", ", receiving a message, does not return");
         } finally {
             System.clearProperty(CallbackWatchdog.PROPERTY);
         }

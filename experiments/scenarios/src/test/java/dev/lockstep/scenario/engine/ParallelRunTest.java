@@ -254,6 +254,8 @@ class ParallelRunTest {
 
     @Test
     void aCallbackThatNeverReturnsIsStoppedOnAnyThread() {
+        // loads the classes outside the budget
+        eager(faulty(Bug.NONE, "groups: 3"), 1, 3).execute(ProgressListener.NONE);
         System.setProperty(CallbackWatchdog.PROPERTY, "200ms");
         try {
             RunResult result = eager(faulty(Bug.BUSY, "groups: 3"), 1, 3).execute(ProgressListener.NONE);
