@@ -1,4 +1,5 @@
 # Runs .ci/run for each change. Every night and on request, it runs each part of .ci/run --full in a job of its own.
+# The nightly run has a new seed, which all its parts and repeated attempts share. The others have the fixed seed.
 name: ci
 on:
   push:
@@ -16,10 +17,13 @@ jobs:
     runs-on: ubuntu-latest
     outputs:
       all: ${{ steps.list.outputs.all }}
+      seed: ${{ steps.seed.outputs.seed }}
     steps:
       - uses: actions/checkout@v6
       - id: list
         run: echo "all=$(.ci/run --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+      - id: seed # tests use consecutive seeds, so the first ones of two runs are far apart
+        run: echo "seed=$(((GITHUB_RUN_NUMBER % 20000 + 1) * 100000))" >>"$GITHUB_OUTPUT"
   verify:
     needs: parts
     strategy:
@@ -42,7 +46,7 @@ jobs:
           cache: maven
       - if: matrix.part == 'site'
         uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run --full ${{ matrix.part }}
+      - run: .ci/run --full ${{ matrix.part }} ${{ github.event_name == 'schedule' && format('--seed {0}', needs.parts.outputs.seed) || '' }}
       - if: matrix.part == 'standard'
         uses: actions/upload-artifact@v5
         with:
