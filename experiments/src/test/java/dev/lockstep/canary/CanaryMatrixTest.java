@@ -39,7 +39,10 @@ class CanaryMatrixTest {
         Matrix matrix = new Matrix();
         for (EntryPoint entry : EntryPoint.values()) {
             for (Defect defect : BREAK_A_CLAIM) {
-                if (whyNotMet(entry, defect).isEmpty() && Matrix.isSampled(entry, defect, entry.cost())) {
+                Optional<String> obstacle = whyNotMet(entry, defect);
+                if (obstacle.isPresent()) {
+                    matrix.skip(entry + ", " + defect, obstacle.get());
+                } else if (Matrix.isSampled(entry, defect, entry.cost())) {
                     matrix.add(
                             entry,
                             defect.name(),
@@ -48,11 +51,7 @@ class CanaryMatrixTest {
                 }
             }
             if (Matrix.IS_COMPLETE || entry.cost() <= 2) {
-                matrix.add(
-                        entry,
-                        "no defect",
-                        () -> entry.test(subject(entry, Defect.NONE)),
-                        report -> assertThat(report.failed()).as(report.text()).isFalse());
+                matrix.add(entry, "no defect", () -> entry.test(subject(entry, Defect.NONE)), Report::assertNoAlarm);
             }
         }
         return matrix.tests();
@@ -121,7 +120,7 @@ class CanaryMatrixTest {
         Report usual = entry.test(subject(entry, Defect.NONE).steady().boundedBy("latency.p50<15ms"));
 
         assertThat(slow.failed()).as(slow.text()).isTrue();
-        assertThat(usual.failed()).as(usual.text()).isFalse();
+        usual.assertNoAlarm();
     }
 
     private static void assertCell(EntryPoint entry, Defect defect, Report report) {

@@ -36,7 +36,7 @@ final class Commands {
         String text = bytes.toString(StandardCharsets.UTF_8);
         boolean isUndecided = text.contains("has no verdict") && !text.contains("a check threw");
         assertThat(exitCode).as(text).isIn(isUndecided ? List.of(2) : List.of(0, 1));
-        return new Report(exitCode == 1, text);
+        return isUndecided ? Report.withoutVerdict(text) : new Report(exitCode == 1, text);
     }
 
     static Report run(Subject subject, String... options) {

@@ -4,6 +4,7 @@ import static dev.lockstep.scenario.CheckStatus.FAILED;
 import static dev.lockstep.scenario.CheckStatus.PASSED;
 import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.CheckStatus;
@@ -304,7 +305,7 @@ class GuestMatrixTest {
         return matrix.tests();
     }
 
-    private static void assertVerdict(Set<CheckStatus> expected, String checks, String cell, Report report) {
+    static void assertVerdict(Set<CheckStatus> expected, String checks, String cell, Report report) {
         CheckStatus unlessFailed = report.text().contains("UNDECIDED") ? UNDECIDED : PASSED;
         CheckStatus actual = report.failed() ? FAILED : unlessFailed;
         // on a busy machine, the last operation of a real run may time out
@@ -312,7 +313,7 @@ class GuestMatrixTest {
                 && actual == UNDECIDED
                 && report.text().contains("other processes were busy")) {
             assertThat(report.text().lines()).as(cell).contains("no check failed, but UNDECIDED: progress");
-            return;
+            abort("progress is undecided on a busy machine: " + cell);
         }
         assertThat(actual).as("%s%n%s", cell, report.text()).isIn(expected);
         assertThat(report.text())

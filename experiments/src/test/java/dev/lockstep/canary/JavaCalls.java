@@ -43,7 +43,7 @@ import net.jqwik.api.domains.Domain;
 /** Tests a subject with the supported Java API, as a user would. */
 final class JavaCalls {
 
-    static final Report NO_CAPSULE = new Report(false, "no check failed, so there is no capsule");
+    static final Report NO_CAPSULE = Report.withoutVerdict("no check failed, so there is no capsule");
 
     private static final ThreadLocal<Subject> UNDER_PROPERTY = new ThreadLocal<>();
 
@@ -107,7 +107,7 @@ final class JavaCalls {
         Report saved = Commands.withDefect(Defect.NONE, () -> saveBaseline(subject));
         assertThat(saved.failed()).as(saved.text()).isFalse();
         if (!Files.exists(baseline(subject))) {
-            return saved; // a check is undecided
+            return Report.withoutVerdict(saved.text()); // a check is undecided
         }
         return verdict(subject, Experiment.of(subject.scenario()).compareWithBaseline(baseline(subject)));
     }
@@ -132,8 +132,9 @@ final class JavaCalls {
             return new Report(false, result.assertPassed().toString());
         } catch (AssertionError failure) {
             String text = failure.getMessage();
-            return new Report(
-                    text.contains("A CHECK FAILED") || !subject.bound().equals(Subject.NO_BOUND), text);
+            boolean hasFailed =
+                    text.contains("A CHECK FAILED") || !subject.bound().equals(Subject.NO_BOUND);
+            return hasFailed ? new Report(true, text) : Report.withoutVerdict(text);
         }
     }
 
@@ -198,7 +199,8 @@ final class JavaCalls {
             return new Report(
                     false, exploration.saveTo(subject.directory()).check().toString());
         } catch (AssertionError failure) {
-            return new Report(failure.getMessage().startsWith("violation of"), failure.getMessage());
+            String text = failure.getMessage();
+            return text.startsWith("violation of") ? new Report(true, text) : Report.withoutVerdict(text);
         }
     }
 

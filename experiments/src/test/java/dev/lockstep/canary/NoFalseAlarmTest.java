@@ -227,7 +227,7 @@ class NoFalseAlarmTest {
                 entry,
                 protocol + " on " + nodes + " nodes, " + environment,
                 () -> entry.test(subject(entry, protocol, environment, nodes)),
-                report -> assertThat(isAlarm(entry, report)).as(report.text()).isFalse());
+                report -> new Report(isAlarm(entry, report), report.text(), report.hasVerdict()).assertNoAlarm());
     }
 
     /** {@code saturate} also exits with 1 if no load meets its thresholds, as without a quorum. */

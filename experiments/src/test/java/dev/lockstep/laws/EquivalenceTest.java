@@ -1,7 +1,11 @@
 package dev.lockstep.laws;
 
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import com.google.common.math.DoubleMath;
 import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
@@ -29,7 +33,10 @@ class EquivalenceTest {
     /** Points in time, and a percentile of all events, to which healthy time adds samples. */
     private static final List<String> NOT_OF_INCIDENTS = List.of("lastWrongViewSeconds", "userEventP99Seconds");
 
-    private final List<String> differences = new ArrayList<>();
+    /** These are measured only if there are machines or groups. */
+private static final Pattern OF_MACHINES = Pattern.compile("(wholeRun\\.)?(replicaCpuMaxShare|machine(Leaders|Load)Max|(cpu|leader|load)Imbalance|unavailableGroup(sMax|Seconds))");
+
+private final List<String> differences = new ArrayList<>();
 
     @AfterEach
     void nothingDiffered() {
@@ -172,7 +179,7 @@ class EquivalenceTest {
         return ScenarioTree.of(scenario).with(List.of(assignments)).bind();
     }
 
-    /** Compares the selected metrics of the first scenario. One that a run did not measure counts as 0. */
+    /** Compares the selected metrics of either scenario. One that a run did not measure counts as 0. */
     private void compare(
             String name,
             long seed,
@@ -181,15 +188,24 @@ class EquivalenceTest {
             Predicate<Metric> isCompared,
             double relative,
             double absolute) {
-        Map<String, Number> others = MetricValues.of(Runner.run(other, seed));
-        MetricRegistry registry = MetricRegistry.of(one);
-        MetricValues.of(Runner.run(one, seed)).forEach((metric, value) -> {
-            double difference = Math.abs(
-                    value.doubleValue() - others.getOrDefault(metric, 0).doubleValue());
-            if (isCompared.test(registry.require(metric))
-                    && difference > absolute + relative * Math.abs(value.doubleValue())) {
-                differences.add(name + ", seed " + seed + " | " + metric + ": " + value + " and " + others.get(metric));
+        Map<String, Number> ones = selected(one, seed, isCompared);
+        Map<String, Number> others = selected(other, seed, isCompared);
+        assertThat(Sets.intersection(ones.keySet(), others.keySet()))
+                .as("%s, seed %d: selected metrics that both runs measured", name, seed)
+                .isNotEmpty();
+        for (String metric : Sets.union(ones.keySet(), others.keySet())) {
+            double value = ones.getOrDefault(metric, 0).doubleValue();
+            double otherValue = others.getOrDefault(metric, 0).doubleValue();
+            if (!DoubleMath.fuzzyEquals(value, otherValue, absolute + relative * Math.abs(value))) {
+                differences.add(name + ", seed " + seed + " | " + metric + ": " + ones.get(metric) + " and "
+                        + others.get(metric));
             }
-        });
+        }
+    }
+
+    private static Map<String, Number> selected(Scenario scenario, long seed, Predicate<Metric> isCompared) {
+        MetricRegistry registry = MetricRegistry.of(scenario);
+        return Maps.filterKeys(
+                MetricValues.of(Runner.run(scenario, seed)), metric -> !OF_MACHINES.matcher(metric).matches() && isCompared.test(registry.require(metric)));
     }
 }

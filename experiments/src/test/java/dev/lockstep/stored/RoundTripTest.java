@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -212,9 +213,12 @@ class RoundTripTest {
 
     /** The hash of a server's scenario depends on where its classes are. */
     private void assertRows(String expected) throws IOException {
-        String hash = "\"scenarioHash\":\"\\w+\"";
-        assertThat(Files.readString(project.path("all/runs.jsonl")).replaceAll(hash, ""))
-                .isEqualTo(expected.replaceAll(hash, ""));
+        boolean isServer =
+                RunFile.read(project.path("run")).resolvedScenario().protocol().equals("server");
+        UnaryOperator<String> portable = rows -> isServer ? rows.replaceAll("\"scenarioHash\":\"\\w+\"", "") : rows;
+        assertThat(expected).contains("\"scenarioHash\"");
+        assertThat(portable.apply(Files.readString(project.path("all/runs.jsonl"))))
+                .isEqualTo(portable.apply(expected));
     }
 
     private void assertCapsulesReplay(String directories) throws IOException {

@@ -28,15 +28,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class RealCommandTest {
 
+    /** More than any planted failure needs. */
+    private static final int ENOUGH_OPERATIONS = 20;
+
     private static final String[] SHORT = {
         "real", "echo-test", "--set", "workload.openLoop.start=0s", "--set", "duration=400ms"
     };
 
+    @TempDir
+    private Path results;
+
     @Test
-    void realThreadsArePrintedBesideVirtualTime() {
-        Output output = execute();
+    void realThreadsArePrintedBesideVirtualTime() throws IOException {
+        Output output = executeUntilServed();
         assertThat(output.exitCode).as(output.err).isZero();
-        assertThat(output.out).startsWith("seed 1   scenario echo-test   real threads for 400ms");
+        assertThat(output.out).startsWith("seed 1   scenario echo-test   real threads for ");
         assertThat(output.out)
                 .contains("real threads", "virtual time", "latency p99, ms", "node 2", "JVM total")
                 .containsPattern("Real threads reached |The comparison is invalid")
@@ -136,7 +142,7 @@ class RealCommandTest {
 
     @Test
     void aPoolOfThreadsServesAllReplicas() {
-        assertThat(execute("--pool", "2").out).contains("2 threads for all replicas");
+        assertThat(execute("--pool", "2").out).contains("real threads for 400ms", "2 threads for all replicas");
     }
 
     @Test
@@ -215,8 +221,8 @@ class RealCommandTest {
     }
 
     @Test
-    void jsonOutputHasBothSides() {
-        JsonNode comparison = LockstepMapper.json().readTree(execute("--json").out);
+    void jsonOutputHasBothSides() throws IOException {
+        JsonNode comparison = LockstepMapper.json().readTree(executeUntilServed("--json").out);
         assertThat(comparison.at("/real/operations/succeeded").asLong()).isPositive();
         assertThat(comparison.at("/real/resources/replicas")).hasSize(3);
         assertThat(comparison.at("/virtual/result/operations/succeeded").asLong())
@@ -224,15 +230,15 @@ class RealCommandTest {
     }
 
     @Test
-    void aViolationOnTheRecordIsFoundWhenTheRunIsOver() {
-        Output output = execute("--set", "options.breakAfter=5");
+    void aViolationOnTheRecordIsFoundWhenTheRunIsOver() throws IOException {
+        Output output = executeUntilServed("--set", "options.breakAfter=5");
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out).contains("answer-limit", "into the run on real threads", "A CHECK FAILED");
     }
 
     @Test
-    void aNodeThatFailsIsAViolation() {
-        Output output = execute("--set", "options.throwAfter=3");
+    void aNodeThatFailsIsAViolation() throws IOException {
+        Output output = executeUntilServed("--set", "options.throwAfter=3");
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
                 .contains("node-failed", "planted failure", "into the run on real threads", "A CHECK FAILED");
@@ -293,6 +299,27 @@ class RealCommandTest {
 
     private static Set<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream().collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the first of ever longer runs that found a violation or served enough operations. A busy machine may give a short run no
+     * CPU time. A run that did its work is never repeated, whatever its verdict.
+     */
+    private Output executeUntilServed(String... more) throws IOException {
+        for (String duration : List.of("400ms", "2s", "10s")) {
+            Path out = results.resolve(duration);
+            Output output = execute(Stream.concat(Stream.of(more), Stream.of("--duration=" + duration, "--out=" + out))
+                    .toArray(String[]::new));
+            assertThat(output.exitCode).as(output.err).isIn(0, 1);
+            JsonNode real = LockstepMapper.json()
+                    .readTree(Files.readString(out.resolve("run.json")))
+                    .path("real");
+            if (!real.path("violations").isEmpty()
+                    || real.at("/operations/succeeded").asLong() >= ENOUGH_OPERATIONS) {
+                return output;
+            }
+        }
+        throw new AssertionError("no run on real threads served " + ENOUGH_OPERATIONS + " operations");
     }
 
     private static Output execute(String... more) {

@@ -1,0 +1,53 @@
+package dev.lockstep.canary;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.scenario.CheckStatus;
+import java.util.EnumSet;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
+
+class SkippedCellsTest {
+
+    private static final String UNDECIDED = "no check failed, but UNDECIDED: progress";
+    private static final String BUSY = "other processes were busy\n" + UNDECIDED;
+
+    @Test
+    void aCellThatIsUndecidedOnABusyMachineIsSkipped() throws Throwable {
+        List<DynamicTest> cells = inRealTime("all checks held", UNDECIDED, BUSY);
+
+        cells.get(0).getExecutable().execute();
+        assertThatThrownBy(cells.get(1).getExecutable()::execute).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(cells.get(2).getExecutable()::execute).isInstanceOf(TestAbortedException.class);
+    }
+
+    @Test
+    void aMatrixFailsIfAllItsCellsInRealTimeAreSkipped() {
+        List<DynamicTest> cells = inRealTime(BUSY, BUSY);
+
+        assertThatThrownBy(cells.get(0).getExecutable()::execute).isInstanceOf(TestAbortedException.class);
+        assertThatThrownBy(cells.get(1).getExecutable()::execute)
+                .isInstanceOf(AssertionError.class)
+                .hasMessage("all cells in real time were skipped");
+    }
+
+    @Test
+    void aCellWithoutAVerdictIsSkipped() {
+        assertThatThrownBy(JavaCalls.NO_CAPSULE::assertNoAlarm).isInstanceOf(TestAbortedException.class);
+    }
+
+    /** Returns cells that should pass, and have these outputs. */
+    private static List<DynamicTest> inRealTime(String... outputs) {
+        Matrix matrix = new Matrix();
+        for (String output : outputs) {
+            matrix.add(
+                    "cell",
+                    1,
+                    () -> new Report(false, output),
+                    report -> GuestMatrixTest.assertVerdict(EnumSet.of(CheckStatus.PASSED), "", "cell", report));
+        }
+        return matrix.tests();
+    }
+}
