@@ -129,7 +129,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
         if (files != null && reason != null) {
             warnings.accept((lost == 0
                             ? "the end of this session is"
-                            : NumberFormats.countedOf(lost, runs, "run") + (lost == 1 ? " is" : " are"))
+                            : NumberFormats.countedOf(lost, runs, "run") + (runs == 1 ? " is" : " are"))
                     + " not saved in the run database " + files.store() + ": " + reason);
         }
     }
