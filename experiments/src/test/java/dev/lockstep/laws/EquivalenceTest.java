@@ -1,6 +1,5 @@
 package dev.lockstep.laws;
 
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,9 +34,10 @@ class EquivalenceTest {
     private static final List<String> NOT_OF_INCIDENTS = List.of("lastWrongViewSeconds", "userEventP99Seconds");
 
     /** These are measured only if there are machines or groups. */
-private static final Pattern OF_MACHINES = Pattern.compile("(wholeRun\\.)?(replicaCpuMaxShare|machine(Leaders|Load)Max|(cpu|leader|load)Imbalance|unavailableGroup(sMax|Seconds))");
+    private static final Pattern OF_MACHINES = Pattern.compile(
+            "(wholeRun\\.)?(replicaCpuMaxShare|machine(Leaders|Load)Max|(cpu|leader|load)Imbalance|unavailableGroup(sMax|Seconds))");
 
-private final List<String> differences = new ArrayList<>();
+    private final List<String> differences = new ArrayList<>();
 
     @AfterEach
     void nothingDiffered() {
@@ -206,6 +207,7 @@ private final List<String> differences = new ArrayList<>();
     private static Map<String, Number> selected(Scenario scenario, long seed, Predicate<Metric> isCompared) {
         MetricRegistry registry = MetricRegistry.of(scenario);
         return Maps.filterKeys(
-                MetricValues.of(Runner.run(scenario, seed)), metric -> !OF_MACHINES.matcher(metric).matches() && isCompared.test(registry.require(metric)));
+                MetricValues.of(Runner.run(scenario, seed)),
+                metric -> !OF_MACHINES.matcher(metric).matches() && isCompared.test(registry.require(metric)));
     }
 }

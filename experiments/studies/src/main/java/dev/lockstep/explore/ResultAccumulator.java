@@ -31,7 +31,6 @@ public final class ResultAccumulator {
 
     private CheckSummary checks;
     private CoverageSummary coverage;
-    private RepeatedExceptions reported = RepeatedExceptions.NONE;
     private volatile boolean isDone;
 
     /** Resumes from earlier progress. */
@@ -45,10 +44,7 @@ public final class ResultAccumulator {
         events = hunt.events();
         cpuSecondsBefore = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
-        for (Finding finding : hunt.findings()) {
-            variants.restore(finding);
-            reported = reported.with(finding.capsule().violation());
-        }
+        hunt.findings().forEach(variants::restore);
     }
 
     long runs() {
@@ -72,14 +68,13 @@ public final class ResultAccumulator {
     }
 
     private void add(Tried tried, Set<Long> seen, List<CheckResult> outcomes) {
-        checks = checks.plus(reported.count(outcomes, variants::countAt));
+        checks = checks.plus(variants.countRepeated(outcomes));
         runs++;
         events += tried.events();
         runCpuSeconds += tried.cpuSeconds();
         states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
-            reported = reported.with(failure.violation());
             Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
             if (variants.add(finding, failure, coverage)) {
                 isDone = listener.stopsAtFailure();

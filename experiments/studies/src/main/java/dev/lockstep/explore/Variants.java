@@ -5,6 +5,7 @@ import com.google.common.math.LongMath;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -89,8 +90,16 @@ public final class Variants {
         return 2 * shared >= Math.min(kindsOf(one).size(), kindsOf(other).size());
     }
 
-    /** Counts another occurrence of the logged exception that has this throw site. */
-    void countAt(String site) {
+    /** Counts the reported exceptions that a run has tolerated, and returns its outcomes with those as failures. */
+    List<CheckResult> countRepeated(List<CheckResult> outcomes) {
+        RepeatedExceptions reported = RepeatedExceptions.NONE;
+        for (Capsule failure : current) {
+            reported = reported.with(failure.violation());
+        }
+        return reported.count(outcomes, this::countAt);
+    }
+
+    private void countAt(String site) {
         IntStream.range(0, current.size())
                 .filter(index -> current.get(index).violation().facts().site().equals(site))
                 .findFirst()
