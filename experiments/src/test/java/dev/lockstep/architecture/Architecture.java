@@ -83,6 +83,22 @@ final class Architecture {
             "cluster",
             "architecture");
 
+    /** Rewriting, defining and reflecting on classes call each other, so they share a layer. */
+    static final List<String> GUEST_LAYERS = List.of(
+            "substitution",
+            "scheduler",
+            "jdk.rewritten",
+            "files",
+            "jdk",
+            "security",
+            "net.guest",
+            "net",
+            "http",
+            "process",
+            "management",
+            "loader defined reflection",
+            "guest");
+
     private final String base;
     private final Map<String, List<String>> arrows = new LinkedHashMap<>();
 
@@ -138,30 +154,62 @@ final class Architecture {
 
     /** Returns one rule for each package that is divided into subpackages. */
     List<ArchRule> subpackages() {
-        return List.of(layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided", "exhaustive")));
+        return List.of(
+                layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided", "exhaustive")),
+                layers("threads", GUEST_LAYERS));
     }
 
     /**
      * Requires that each subpackage of {@code parent} is listed and depends only on those listed before it. The parent is exempt: its
      * released types cannot move, and include both values that the subpackages use and entry points that call them.
+     *
+     * @param lowestFirst the layers, each of which names one package, or several separated by spaces. A nested package needs its own entry
      */
     ArchRule layers(String parent, List<String> lowestFirst) {
-        List<String> packages =
-                lowestFirst.stream().map(name -> below(parent + "." + name)).toList();
         CompositeArchRule rule = CompositeArchRule.of(classes()
                 .that()
                 .resideInAPackage(below(parent + ".*"))
                 .should()
-                .resideInAnyPackage(packages.toArray(String[]::new)));
-        for (int i = 0; i + 1 < packages.size(); i++) {
+                .resideInAnyPackage(packagesOf(parent, lowestFirst)));
+        for (int i = 1; i < lowestFirst.size(); i++) {
             rule = rule.and(noClasses()
                     .that()
-                    .resideInAPackage(packages.get(i))
+                    .resideInAnyPackage(packagesOf(parent, lowestFirst.subList(i - 1, i)))
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(packages.subList(i + 1, packages.size()).toArray(String[]::new)));
+                    .resideInAnyPackage(packagesOf(parent, lowestFirst.subList(i, lowestFirst.size()))));
         }
         return rule.as("the subpackages of " + parent + " are layered in the order " + lowestFirst);
+    }
+
+    private String[] packagesOf(String parent, List<String> layers) {
+        return layers.stream()
+                .flatMap(layer -> Stream.of(layer.split(" ")))
+                .map(name -> base + "." + parent + "." + name)
+                .toArray(String[]::new);
+    }
+
+    /** The API of {@code threads} is above all layers of the guest JVM, except for the code that runs as a guest. */
+    ArchRule theGuestJvmIsBelowItsApi() {
+        return noClasses()
+                .that()
+                .resideInAPackage(below("threads.*"))
+                .and()
+                .resideOutsideOfPackage(below("threads.guest"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(base + ".threads");
+    }
+
+    /** Sibling packages form no cycle. Those of {@code threads} have {@link #GUEST_LAYERS} instead. */
+    ArchRule noNestedCycles() {
+        return slices().matching(base + ".(*).(*)..")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAnyPackage(below("threads")), resideInAnyPackage(below("threads")))
+                // the theory takes the options of rumor spreading, whose check takes its bound from the theory
+                .ignoreDependency(
+                        resideInAnyPackage(below("gossip.rumor")), JavaClass.Predicates.simpleName("Epidemics"));
     }
 
     /** No package lies outside the design. */

@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.check.Invariant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -54,6 +56,8 @@ class ArchitectureTest {
         return Stream.of(
                         ours.everyPackageHasItsPlace(),
                         ours.noCycles(),
+                        ours.noNestedCycles(),
+                        ours.theGuestJvmIsBelowItsApi(),
                         ours.jqwikIsOptional(),
                         ours.recordReflectionIsShared(),
                         ours.noMutableStatics(),
@@ -131,6 +135,26 @@ class ArchitectureTest {
 
         assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("explore.guided.") && line.contains("explore.generate."));
+    }
+
+    @Test
+    void aDependencyOnAHigherNestedPackageIsFound() {
+        List<String> layers = new ArrayList<>(Architecture.GUEST_LAYERS);
+        Collections.swap(layers, layers.indexOf("net.guest"), layers.indexOf("net"));
+
+        assertThat(ours.layers("threads", layers)
+                        .evaluate(OUR_CLASSES)
+                        .getFailureReport()
+                        .getDetails())
+                .isNotEmpty()
+                .allMatch(line -> line.contains("threads.net.guest."));
+    }
+
+    @Test
+    void aCycleOfNestedPackagesIsFound() {
+        ArchRule rule = new Architecture("dev.lockstep.architecture").noNestedCycles();
+
+        assertThat(failures(rule)).anyMatch(cycle -> cycle.contains("kernel") && cycle.contains("node"));
     }
 
     @Test

@@ -11,6 +11,10 @@
  * Its threads run one at a time in an order that follows from the seed, its clocks are the node's, its files are on the node's storage,
  * and each incarnation of each node has its own static fields.
  *
+ * <p>The subpackages are layers, each of which uses only those before it: {@code substitution}, {@code scheduler}, {@code jdk.rewritten},
+ * {@code files}, {@code jdk}, {@code security}, {@code net.guest}, {@code net}, {@code http}, {@code process}, {@code management}, and then
+ * {@code loader}, {@code defined} and {@code reflection} together. This package and {@code guest} are on top.
+ *
  * <p>Its types are for users.
  */
 @NullMarked

@@ -3,7 +3,7 @@ package dev.lockstep.threads.defined;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import static java.lang.invoke.MethodType.methodType;
 
-import dev.lockstep.threads.jdk.Urls;
+import dev.lockstep.threads.http.Urls;
 import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.lockstep.threads.defined;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.net.PercentEscaper;
-import dev.lockstep.threads.jdk.Urls;
+import dev.lockstep.threads.http.Urls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;

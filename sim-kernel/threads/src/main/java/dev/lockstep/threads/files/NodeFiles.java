@@ -27,8 +27,7 @@ public final class NodeFiles {
             GuestJarFile.class,
             ZipFileSystems.class,
             ClassResources.class,
-            XmlFiles.class,
-            KeyStoreFiles.class);
+            XmlFiles.class);
 
     static final String TEMP_DIRECTORY = "/tmp";
 

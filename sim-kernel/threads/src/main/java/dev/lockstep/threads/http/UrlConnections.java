@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class UrlConnections {
     /** The substitute classes of this package. Their nested classes are scanned too. */
     public static final List<Class<?>> SUBSTITUTES =
-            List.of(UrlConnections.class, UrlDefaults.class, HttpInternals.class);
+            List.of(Urls.class, UrlConnections.class, UrlDefaults.class, HttpInternals.class);
 
     private UrlConnections() {}
 

@@ -2,7 +2,6 @@ package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.random.Mix;
-import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.text.DateFormatSymbols;
@@ -104,7 +103,7 @@ public final class Clocks {
     }
 
     /** Returns the time for an object that the JDK creates. This is no poll of the clock. */
-    static long epochMillis() {
+    public static long epochMillis() {
         return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
     }
 

@@ -125,11 +125,6 @@ public final class CurrentTime {
         Privileged.write(notification, "timeStamp", Clocks.epochMillis());
     }
 
-    /** Sets the id of a new {@code javax.management.MBeanServerDelegate}, which names the host and the time. */
-    public static void stampServerId(Object delegate) {
-        Privileged.write(delegate, "mbeanServerId", HostNames.ofNode() + "_" + Clocks.epochMillis());
-    }
-
     /** Replaces the parts of a new {@code java.rmi.server.UID}. */
     public static void stampUid(Object uid) {
         Privileged.write(uid, "unique", (int) Randomness.seed());

@@ -3,8 +3,8 @@ package dev.lockstep.threads.jdk;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.random.Mix;
-import dev.lockstep.threads.loader.JdkMonitors;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Monitors;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -137,7 +137,7 @@ public final class IdentityHashes {
             case IDENTITY -> identityHashCode(object);
             case LIST ->
                 object instanceof Vector<?> vector && isComplete()
-                        ? JdkMonitors.holding(vector, () -> hash(vector.toArray()))
+                        ? Monitors.holding(vector, () -> hash(vector.toArray()))
                         : hash(((List<?>) object).toArray());
             case SET -> sum((Set<?>) object);
             case MAP -> sum(((Map<?, ?>) object).entrySet());

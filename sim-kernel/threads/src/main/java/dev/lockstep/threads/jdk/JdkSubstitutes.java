@@ -14,7 +14,7 @@ import dev.lockstep.threads.scheduler.GuestVirtualThreads;
 import dev.lockstep.threads.scheduler.NativeCode;
 import java.util.List;
 
-/** Lists the classes with substitution annotations, except the file and reflection substitutes. */
+/** Lists the classes with substitution annotations in this package, its subpackage and the scheduler. */
 public final class JdkSubstitutes {
     /** The substitute classes. Their nested classes are scanned too. */
     public static final List<Class<?>> CLASSES = List.of(
@@ -41,9 +41,6 @@ public final class JdkSubstitutes {
             ProcessCalls.class,
             SystemProperties.class,
             PropertiesFiles.class,
-            Management.class,
-            HostNames.class,
-            Urls.class,
             Logging.class,
             JdkLoggers.class,
             Slf4jLoggers.class,

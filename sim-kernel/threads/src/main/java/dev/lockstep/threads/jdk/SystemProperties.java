@@ -1,6 +1,5 @@
 package dev.lockstep.threads.jdk;
 
-import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ProcessLaunch;
 import dev.lockstep.threads.substitution.Replaces;

@@ -1,12 +1,11 @@
 package dev.lockstep.threads.jdk;
 
 import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.threads.loader.JdkMonitors;
-import dev.lockstep.threads.reflection.Originals;
-import dev.lockstep.threads.reflection.ReflectiveNames;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Monitors;
 import dev.lockstep.threads.scheduler.Privileged;
+import dev.lockstep.threads.scheduler.VisibleNames;
 import java.io.ByteArrayOutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InaccessibleObjectException;
@@ -45,14 +44,14 @@ public final class Texts {
         @Override
         protected Function<Object, String> computeValue(Class<?> type) {
             // a guest's exception may call super.toString
-            if (ReflectiveNames.namesClasses(type) && !Throwable.class.isAssignableFrom(type)) {
-                return object -> withoutNumbers(Originals.withJdkNames(object.toString()));
+            if (VisibleNames.namesClasses(type) && !Throwable.class.isAssignableFrom(type)) {
+                return object -> VisibleNames.withoutNumbers(VisibleNames.withJdkNames(object.toString()));
             }
             Class<?> declarer =
                     Implementation.of(type, "toString", String.class).declarer();
             Function<Object, String> conversion = conversionOf(declarer);
             return SYNCHRONIZED.contains(declarer)
-                    ? object -> JdkMonitors.holding(object, () -> conversion.apply(object))
+                    ? object -> Monitors.holding(object, () -> conversion.apply(object))
                     : conversion;
         }
     };
@@ -76,15 +75,7 @@ public final class Texts {
     private static final Pattern NUMBERS_IN_NAME =
             Pattern.compile("(?<=\\$\\$Lambda)\\$\\d+|(?<=/0x)\\p{XDigit}+|(?<=jdk\\.proxy|\\$Proxy)\\d+");
 
-    private static final Pattern NUMBERS_IN_TEXT = Pattern.compile(
-            "(?<=\\$\\$Lambda)(\\$\\d+)?/0x\\p{XDigit}+|(?<=jdk\\.proxy|\\$Proxy)\\d+|\\$\\$Variant\\d+");
-
     private Texts() {}
-
-    /** Removes the numbers from the names of generated classes, which depend on what the JVM has run before. */
-    public static String withoutNumbers(String text) {
-        return NUMBERS_IN_TEXT.matcher(text).replaceAll("");
-    }
 
     /** Returns whether the caller is a guest whose revision has these conversions. */
     static boolean areReplaced() {
@@ -171,7 +162,8 @@ public final class Texts {
                 Privileged.write(
                         thrown,
                         "detailMessage",
-                        withoutNumbers(HASH_IN_MESSAGE.matcher(message).replaceAll("$1")));
+                        VisibleNames.withoutNumbers(
+                                HASH_IN_MESSAGE.matcher(message).replaceAll("$1")));
             }
         }
     }
@@ -181,7 +173,7 @@ public final class Texts {
             return object -> nameOf(object.getClass()) + "@" + Integer.toHexString(IdentityHashes.hashCode(object));
         }
         if (Proxy.isProxyClass(declarer) && Annotation.class.isAssignableFrom(declarer)) {
-            return annotation -> Originals.withJdkNames(annotation.toString());
+            return annotation -> VisibleNames.withJdkNames(annotation.toString());
         }
         if (declarer.getClassLoader() != null) {
             return OWN;
@@ -220,7 +212,7 @@ public final class Texts {
             return bytes -> ((ByteArrayOutputStream) bytes).toString(SystemProperties.defaultCharset());
         } else if (declarer == Module.class) {
             return module -> ((Module) module).isNamed()
-                    ? withoutNumbers(module.toString())
+                    ? VisibleNames.withoutNumbers(module.toString())
                     : "unnamed module @" + Integer.toHexString(IdentityHashes.identityHashCode(module));
         } else if (declarer == Date.class) {
             return date -> Clocks.toString(new Date(((Date) date).getTime()));
@@ -229,7 +221,7 @@ public final class Texts {
     }
 
     private static String nameOf(Class<?> type) {
-        return String.valueOf(stableName(type, Originals.namesakeOf(type).getName()));
+        return String.valueOf(stableName(type, VisibleNames.namesakeOf(type).getName()));
     }
 
     @SuppressWarnings("ReferenceEquality") // as in the JDK

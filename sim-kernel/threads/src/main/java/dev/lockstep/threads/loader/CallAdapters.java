@@ -9,12 +9,12 @@ import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.lockstep.threads.http.Urls;
 import dev.lockstep.threads.jdk.Clocks;
-import dev.lockstep.threads.jdk.HostNames;
 import dev.lockstep.threads.jdk.Randomness;
 import dev.lockstep.threads.jdk.SystemProperties;
-import dev.lockstep.threads.jdk.Urls;
 import dev.lockstep.threads.jdk.rewritten.GuestCollections;
+import dev.lockstep.threads.net.HostNames;
 import dev.lockstep.threads.reflection.EnumConstants;
 import dev.lockstep.threads.reflection.ReflectiveCalls;
 import dev.lockstep.threads.reflection.ReflectiveStatics;

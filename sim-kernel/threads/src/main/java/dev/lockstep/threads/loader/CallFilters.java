@@ -13,6 +13,7 @@ import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.StandardStreams;
 import dev.lockstep.threads.jdk.Texts;
 import dev.lockstep.threads.jdk.XmlReferences;
+import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.reflection.MemberOrder;
 import dev.lockstep.threads.reflection.ThreadMethods;
 import java.lang.reflect.Modifier;
@@ -159,7 +160,7 @@ final class CallFilters {
                     "javax/management/MBeanServerNotification",
                     "javax/management/remote/JMXConnectionNotification" ->
                 call.desc.contains("JJ") ? null : stamping("stampNotification");
-            case "javax/management/MBeanServerDelegate" -> stamping("stampServerId");
+            case "javax/management/MBeanServerDelegate" -> stamping(PlatformBeans.class, "stampServerId");
             case "java/rmi/server/UID" -> hasNoArguments ? stamping("stampUid") : null;
             case "java/rmi/server/ObjID" -> hasNoArguments ? stamping("stampObjId") : null;
             case "java/rmi/dgc/VMID" -> stamping("stampVmid");
@@ -170,11 +171,15 @@ final class CallFilters {
 
     /** Passes the new object to a method of {@link CurrentTime}. */
     private InsnList stamping(String name) {
+        return stamping(CurrentTime.class, name);
+    }
+
+    private InsnList stamping(Class<?> owner, String name) {
         InsnList code = new InsnList();
         List<VarInsnNode> loads = Bytecode.spill(method, code, Type.getArgumentTypes(call.desc));
         code.add(Bytecode.op(DUP));
         loads.forEach(code::add);
-        code.add(then(Bytecode.call(CurrentTime.class, name)));
+        code.add(then(Bytecode.call(owner, name)));
         return code;
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.scheduler.Monitors;
 import dev.lockstep.threads.scheduler.Privileged;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Vector;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the simulated monitor before a method of the JDK takes the real one. {@link MonitorRewriter} inserts the calls. */
@@ -52,20 +50,6 @@ public final class JdkMonitors {
     /** Precedes a {@code super} call, which bypasses the guest's override. */
     public static void beforeSuperCall(Object receiver, String method) {
         enterIfLocking(receiver, jdkClassOf(receiver.getClass()), method);
-    }
-
-    /** Runs code in place of a synchronized method of the JDK. */
-    public static <T> T holding(Object monitor, Supplier<T> body) {
-        if (!GuestRuntime.isGuestThread()) {
-            return body.get();
-        }
-        Monitors monitors = Incarnation.current().scheduler().monitors();
-        monitors.enter(monitor);
-        try {
-            return body.get();
-        } finally {
-            monitors.exit(monitor);
-        }
     }
 
     private static boolean isCommon(Object receiver) {

@@ -7,12 +7,12 @@ import static org.objectweb.asm.Opcodes.DUP_X1;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.lockstep.threads.jdk.Localization;
 import dev.lockstep.threads.jdk.PropertiesTable;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.process.Formatting;
 import dev.lockstep.threads.process.KerberosNames;
-import dev.lockstep.threads.process.Localization;
 import dev.lockstep.threads.process.UrlHandlers;
 import java.text.DateFormat;
 import java.util.Arrays;

@@ -5,6 +5,7 @@ import dev.lockstep.threads.defined.DefinedClasses;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.http.UrlConnections;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
+import dev.lockstep.threads.management.Management;
 import dev.lockstep.threads.management.PlatformBeans;
 import dev.lockstep.threads.net.Sockets;
 import dev.lockstep.threads.process.GuestProcess;
@@ -92,6 +93,7 @@ public final class Substitutions {
         // these come first, because they supersede substitutes of older revisions
         GuestProcess.SUBSTITUTES.forEach(this::read);
         read(PlatformBeans.class);
+        read(Management.class);
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);

@@ -3,9 +3,11 @@ package dev.lockstep.threads.management;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import com.google.common.reflect.TypeToken;
+import dev.lockstep.threads.jdk.Clocks;
 import dev.lockstep.threads.net.Hosts;
 import dev.lockstep.threads.process.GuestProcess;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.lang.management.ClassLoadingMXBean;
@@ -229,6 +231,11 @@ public final class PlatformBeans {
     /** Returns the host of a JMX address that is created with the given one. The JDK would look up the machine's name for null. */
     public static String hostOrLocal(@Nullable String host) {
         return host == null ? Hosts.localName() : host;
+    }
+
+    /** Sets the id of a new {@code javax.management.MBeanServerDelegate}, which names the host and the time. */
+    public static void stampServerId(Object delegate) {
+        Privileged.write(delegate, "mbeanServerId", Hosts.localName() + "_" + Clocks.epochMillis());
     }
 
     private static PlatformBeans current() {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sockets {
     /** The substitute classes of this package. Their nested classes are scanned too. */
     public static final List<Class<?>> SUBSTITUTES = List.of(
+            HostNames.class,
             Sockets.class,
             GuestSocket.class,
             GuestServerSocket.class,

@@ -3,6 +3,7 @@ package dev.lockstep.threads.process;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import com.google.common.base.Throwables;
+import dev.lockstep.threads.jdk.Localization;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

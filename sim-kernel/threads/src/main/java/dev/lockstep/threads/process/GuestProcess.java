@@ -3,6 +3,7 @@ package dev.lockstep.threads.process;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import dev.lockstep.hosting.Services;
+import dev.lockstep.threads.jdk.Localization;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.ProcessLaunch;

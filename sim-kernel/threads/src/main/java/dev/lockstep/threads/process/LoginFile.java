@@ -1,8 +1,8 @@
 package dev.lockstep.threads.process;
 
 import dev.lockstep.threads.files.GuestFileInputStream;
+import dev.lockstep.threads.http.Urls;
 import dev.lockstep.threads.jdk.SystemProperties;
-import dev.lockstep.threads.jdk.Urls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamTokenizer;

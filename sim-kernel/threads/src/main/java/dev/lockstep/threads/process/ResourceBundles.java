@@ -2,6 +2,7 @@ package dev.lockstep.threads.process;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
+import dev.lockstep.threads.jdk.Localization;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;

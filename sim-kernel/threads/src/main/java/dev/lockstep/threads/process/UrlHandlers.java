@@ -3,8 +3,8 @@ package dev.lockstep.threads.process;
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.threads.http.Urls;
 import dev.lockstep.threads.jdk.SystemProperties;
-import dev.lockstep.threads.jdk.Urls;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;

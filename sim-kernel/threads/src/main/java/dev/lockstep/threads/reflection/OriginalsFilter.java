@@ -1,6 +1,7 @@
 package dev.lockstep.threads.reflection;
 
 import dev.lockstep.threads.scheduler.Privileged;
+import dev.lockstep.threads.scheduler.VisibleNames;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.lang.invoke.MethodHandle;
@@ -24,7 +25,7 @@ record OriginalsFilter(ObjectInputFilter filter) implements ObjectInputFilter {
         Class<?> type = info.serialClass();
         if (type != null) {
             // the JDK's filters compare names, and those of a guest compare classes
-            type = filter.getClass().getModule().isNamed() ? Originals.namesakeOf(type) : Originals.visible(type);
+            type = filter.getClass().getModule().isNamed() ? VisibleNames.namesakeOf(type) : Originals.visible(type);
         }
         return filter.checkInput(
                 new Info(type, info.arrayLength(), info.depth(), info.references(), info.streamBytes()));

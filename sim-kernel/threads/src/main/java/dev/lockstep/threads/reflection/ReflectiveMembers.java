@@ -7,6 +7,7 @@ import dev.lockstep.threads.loader.SerialVersions;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GapTracker;
 import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.VisibleNames;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -53,7 +54,7 @@ public final class ReflectiveMembers {
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static Field[] getDeclaredFields(Class<?> type) {
-        Class<?> original = Originals.namesakeOf(type);
+        Class<?> original = VisibleNames.namesakeOf(type);
         Stream<Field> fields = Arrays.stream(type.getDeclaredFields()).filter(field -> !isAdded(field));
         if (original != type) {
             fields = fields.filter(field -> declares(original, field.getName()));

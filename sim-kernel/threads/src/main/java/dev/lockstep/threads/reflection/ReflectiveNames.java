@@ -5,14 +5,13 @@ import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.VisibleNames;
 import dev.lockstep.threads.substitution.JdkCopies;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
-import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -47,53 +46,53 @@ public final class ReflectiveNames {
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String getName(Class<?> type) {
-        return Originals.namesakeOf(type).getName();
+        return VisibleNames.namesakeOf(type).getName();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String getSimpleName(Class<?> type) {
-        return Originals.namesakeOf(type).getSimpleName();
+        return VisibleNames.namesakeOf(type).getSimpleName();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable String getCanonicalName(Class<?> type) {
-        return Originals.namesakeOf(type).getCanonicalName();
+        return VisibleNames.namesakeOf(type).getCanonicalName();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String getTypeName(Class<?> type) {
-        return Originals.namesakeOf(type).getTypeName();
+        return VisibleNames.namesakeOf(type).getTypeName();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String getPackageName(Class<?> type) {
-        return Originals.namesakeOf(type).getPackageName();
+        return VisibleNames.namesakeOf(type).getPackageName();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable Package getPackage(Class<?> type) {
-        return Originals.namesakeOf(type).getPackage();
+        return VisibleNames.namesakeOf(type).getPackage();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String descriptorString(Class<?> type) {
-        return Originals.namesakeOf(type).descriptorString();
+        return VisibleNames.namesakeOf(type).descriptorString();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String toGenericString(Class<?> type) {
-        return Originals.namesakeOf(type).toGenericString();
+        return VisibleNames.namesakeOf(type).toGenericString();
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static String toString(Class<?> type) {
-        return Originals.namesakeOf(type).toString();
+        return VisibleNames.namesakeOf(type).toString();
     }
 
     /** The loader of a substitute such as that of {@code Thread} would load classes without rewriting them. */
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable ClassLoader getClassLoader(Class<?> type) {
-        Class<?> original = Originals.namesakeOf(type);
+        Class<?> original = VisibleNames.namesakeOf(type);
         // the copies of the JDK's libraries find their classes and providers through their own loader
         return (original != type && JdkCopies.contain(original.getName().replace('.', '/')) ? type : original)
                 .getClassLoader();
@@ -101,22 +100,22 @@ public final class ReflectiveNames {
 
     @Replaces(value = Executable.class, since = COMPLETE_JDK)
     public static String toGenericString(Executable member) {
-        return Originals.withJdkNames(member.toGenericString());
+        return VisibleNames.withJdkNames(member.toGenericString());
     }
 
     @Replaces(value = Field.class, since = COMPLETE_JDK)
     public static String toGenericString(Field field) {
-        return Originals.withJdkNames(field.toGenericString());
+        return VisibleNames.withJdkNames(field.toGenericString());
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable Class<?> getDeclaringClass(Class<?> type) {
-        return inGuest(Originals.namesakeOf(type).getDeclaringClass());
+        return inGuest(VisibleNames.namesakeOf(type).getDeclaringClass());
     }
 
     @Replaces(value = Class.class, since = COMPLETE_JDK)
     public static @Nullable Class<?> getEnclosingClass(Class<?> type) {
-        return inGuest(Originals.namesakeOf(type).getEnclosingClass());
+        return inGuest(VisibleNames.namesakeOf(type).getEnclosingClass());
     }
 
     private static @Nullable Class<?> inGuest(@Nullable Class<?> type) {
@@ -136,18 +135,9 @@ public final class ReflectiveNames {
     @Replaces(value = Throwable.class, since = COMPLETE_JDK, delegates = true)
     public static @Nullable String getMessage(Throwable thrown) {
         String message = thrown.getMessage();
-        return message != null && namesClasses(thrown.getClass()) ? Originals.withJdkNames(message) : message;
-    }
-
-    /** Returns whether the JDK names classes in the text of an object of this class. */
-    public static boolean namesClasses(Class<?> type) {
-        return type.getModule() == JAVA_BASE
-                && (Member.class.isAssignableFrom(type)
-                        || (Type.class.isAssignableFrom(type) && type != Class.class)
-                        || type == Parameter.class
-                        || type == ClassCastException.class
-                        || type == NullPointerException.class
-                        || ReflectiveOperationException.class.isAssignableFrom(type));
+        return message != null && VisibleNames.namesClasses(thrown.getClass())
+                ? VisibleNames.withJdkNames(message)
+                : message;
     }
 
     /** Implements {@link Object#toString} for the copies of JDK classes. */
@@ -163,7 +153,7 @@ public final class ReflectiveNames {
         public static String getTypeName(Type type) {
             return type instanceof Class<?> raw
                     ? ReflectiveNames.getTypeName(raw)
-                    : Originals.withJdkNames(type.getTypeName());
+                    : VisibleNames.withJdkNames(type.getTypeName());
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.threads.loader.GuestLoader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestStackTraces;
 import dev.lockstep.threads.scheduler.Privileged;
+import dev.lockstep.threads.scheduler.VisibleNames;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,7 +60,7 @@ public final class SerialForms {
         }
         EDITED.get(type)[0] = descriptor;
         omitSubstitutes(descriptor, type);
-        Class<?> original = Originals.namesakeOf(type);
+        Class<?> original = VisibleNames.namesakeOf(type);
         Privileged.write(descriptor, "name", original.getName());
         if (type.isArray() && original != type) {
             Privileged.write(
@@ -168,7 +169,7 @@ public final class SerialForms {
 
     /** Immutable lists are written as the JDK's {@code CollSer}. Sets and maps must be too, or a stream would describe it twice. */
     private static Object asOriginalProxy(Object copy) throws Throwable {
-        Object proxy = Privileged.allocate(Originals.namesakeOf(copy.getClass()));
+        Object proxy = Privileged.allocate(VisibleNames.namesakeOf(copy.getClass()));
         for (String field : List.of("tag", "array")) {
             Privileged.write(proxy, field, (Object)
                     Privileged.getter(copy.getClass(), field).invoke(copy));

@@ -2,7 +2,6 @@ package dev.lockstep.threads.scheduler;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
-import dev.lockstep.threads.jdk.Texts;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -94,7 +93,8 @@ public final class GuestStackTraces {
 
     private static StackTraceElement renamed(StackTraceElement frame) {
         if (frame.getClassName().contains("$Proxy") && frame.getFileName() == null) {
-            return new StackTraceElement(Texts.withoutNumbers(frame.getClassName()), frame.getMethodName(), null, -1);
+            return new StackTraceElement(
+                    VisibleNames.withoutNumbers(frame.getClassName()), frame.getMethodName(), null, -1);
         }
         String type = CallSites.originalClass(frame.getClassName());
         String method = CallSites.originalMethod(frame.getMethodName());

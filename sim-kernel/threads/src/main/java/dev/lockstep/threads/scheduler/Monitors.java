@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,20 @@ public final class Monitors {
         thread.monitors.remove(requireHeld(thread, monitor));
         if (!entering.isEmpty() && !isHeld(monitor)) {
             released(monitor);
+        }
+    }
+
+    /** Runs code in place of a synchronized method of the JDK. */
+    public static <T> T holding(Object monitor, Supplier<T> body) {
+        if (!GuestRuntime.isGuestThread()) {
+            return body.get();
+        }
+        Monitors monitors = Incarnation.current().scheduler().monitors();
+        monitors.enter(monitor);
+        try {
+            return body.get();
+        } finally {
+            monitors.exit(monitor);
         }
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecurityCopies {
     /** The substitute classes of this package. Their nested classes are scanned too. */
     public static final List<Class<?>> SUBSTITUTES =
-            List.of(Tls.class, Algorithms.class, SecuritySettings.class, Certificates.class);
+            List.of(KeyStoreFiles.class, Tls.class, Algorithms.class, SecuritySettings.class, Certificates.class);
 
     private SecurityCopies() {}
 

@@ -1,8 +1,7 @@
-package dev.lockstep.threads.process;
+package dev.lockstep.threads.jdk;
 
 import static dev.lockstep.node.RuntimeFeature.COMPLETE_JDK;
 
-import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
@@ -23,7 +22,8 @@ public final class Localization {
     /** Null until it is first needed, because a JVM reads {@code user.timezone} only then. */
     private @Nullable TimeZone zone;
 
-    Localization(Map<String, String> properties) {
+    /** Takes the locales from the system properties with which the guest starts. */
+    public Localization(Map<String, String> properties) {
         general = localeIn(properties, "", Locale.US);
         forDisplay = localeIn(properties, ".display", general);
         forFormats = localeIn(properties, ".format", general);
@@ -63,7 +63,8 @@ public final class Localization {
         return hasOwn() ? sharedZone().toZoneId() : ZoneOffset.UTC;
     }
 
-    static TimeZone sharedZone() {
+    /** Returns the default time zone itself, which the caller must not modify. */
+    public static TimeZone sharedZone() {
         Localization own = current();
         if (own.zone == null) {
             String id = SystemProperties.getProperty("user.timezone");

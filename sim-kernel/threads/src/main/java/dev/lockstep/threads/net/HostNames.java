@@ -1,6 +1,5 @@
-package dev.lockstep.threads.jdk;
+package dev.lockstep.threads.net;
 
-import dev.lockstep.threads.net.Hosts;
 import dev.lockstep.threads.substitution.Replaces;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,7 +13,7 @@ public final class HostNames {
 
     @Replaces(InetAddress.class)
     public static InetAddress getLocalHost() throws UnknownHostException {
-        return Hosts.lookUp(ofNode());
+        return Hosts.lookUp(Hosts.localName());
     }
 
     @Replaces(InetAddress.class)
@@ -50,10 +49,6 @@ public final class HostNames {
     @Replaces(InetSocketAddress.class)
     public static @Nullable InetAddress getAddress(InetSocketAddress address) {
         return Hosts.isUnresolved(address) ? null : address.getAddress();
-    }
-
-    static String ofNode() {
-        return Hosts.localName();
     }
 
     /** Returns the address for {@code new InetSocketAddress(host, port)}, which is a placeholder for an unknown name. */

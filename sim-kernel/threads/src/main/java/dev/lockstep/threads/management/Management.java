@@ -1,6 +1,8 @@
-package dev.lockstep.threads.jdk;
+package dev.lockstep.threads.management;
 
 import com.google.common.base.Defaults;
+import dev.lockstep.threads.jdk.ProcessCalls;
+import dev.lockstep.threads.net.Hosts;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -91,7 +93,7 @@ public final class Management {
         Object[] given = arguments == null ? new Object[0] : arguments;
         return switch (method.getName()) {
             case "equals" -> proxy == given[0];
-            case "getName" -> "1@" + HostNames.ofNode();
+            case "getName" -> "1@" + Hosts.localName();
             case "getAvailableProcessors" -> ProcessCalls.availableProcessors(Runtime.getRuntime());
             case "registerMBean" -> given[1] instanceof ObjectName name ? new ObjectInstance(name, "") : null;
             default -> emptyValueOf(method.getReturnType());

@@ -1,7 +1,8 @@
-package dev.lockstep.threads.files;
+package dev.lockstep.threads.security;
 
 import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.threads.security.Algorithms;
+import dev.lockstep.threads.files.FileMethods;
+import dev.lockstep.threads.files.GuestFileInputStream;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.File;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
-package dev.lockstep.threads.jdk;
+package dev.lockstep.threads.http;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.threads.files.GuestFileInputStream;
 import dev.lockstep.threads.files.NodeUrls;
-import dev.lockstep.threads.http.UrlConnections;
+import dev.lockstep.threads.net.HostNames;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Privileged;
 import dev.lockstep.threads.substitution.Replaces;
