@@ -2,8 +2,8 @@ package dev.lockstep.store;
 
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
+import dev.lockstep.data.ClassFile;
 import dev.lockstep.data.ClassFiles;
-import dev.lockstep.data.ConstantPool;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Protocol;
@@ -11,7 +11,6 @@ import dev.lockstep.scenario.InvariantClasses;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,8 +165,8 @@ public final class ClassHashes {
 
     /** Returns the classes of a constant pool, and its qualified names, which reflection may load. */
     private static List<String> references(byte[] classFile) throws IOException {
-        ConstantPool pool = ConstantPool.read(new ByteArrayInputStream(classFile));
-        return Stream.concat(pool.classes().stream(), pool.texts().stream().filter(text -> text.contains(".")))
+        ClassFile file = ClassFile.read(classFile);
+        return Stream.concat(file.mentioned().stream(), file.texts().stream().filter(text -> text.contains(".")))
                 .toList();
     }
 

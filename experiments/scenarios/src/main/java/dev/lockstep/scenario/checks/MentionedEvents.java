@@ -3,7 +3,7 @@ package dev.lockstep.scenario.checks;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.reflect.TypeToken;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.data.ConstantPool;
+import dev.lockstep.data.ClassFile;
 import dev.lockstep.data.JsonNodes;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,10 @@ record MentionedEvents(Set<String> types, Set<String> names) {
         Set<String> names = new HashSet<>();
         for (Class<?> type : TypeToken.of(invariant).getTypes().rawTypes()) {
             if (Invariant.class.isAssignableFrom(type) && type != Invariant.class) {
-                ConstantPool pool = constantsOf(type);
-                pool.classes().forEach(name -> types.add(name.replace('/', '.')));
-                names.addAll(pool.literals());
+                fileOf(type).ifPresent(file -> {
+                    file.mentioned().forEach(name -> types.add(name.replace('/', '.')));
+                    names.addAll(file.strings());
+                });
             }
         }
         // a class file lists the enclosing class of each nested one, which is often the interface of many events
@@ -49,9 +51,9 @@ record MentionedEvents(Set<String> types, Set<String> names) {
         return new MentionedEvents(types, names);
     }
 
-    private static ConstantPool constantsOf(Class<?> type) {
+    private static Optional<ClassFile> fileOf(Class<?> type) {
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return in == null ? new ConstantPool(List.of(), List.of(), List.of()) : ConstantPool.read(in);
+            return in == null ? Optional.empty() : Optional.of(ClassFile.read(in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

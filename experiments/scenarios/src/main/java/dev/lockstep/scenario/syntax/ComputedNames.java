@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.data.ClassFile;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.data.ClassFile;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.protocol.Administer;
@@ -9,8 +10,6 @@ import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Reconfigure;
 import dev.lockstep.protocol.Shutdown;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -106,7 +105,7 @@ final class ProtocolCode {
                 // an optional dependency, or a string that only looks like a class name
                 return;
             }
-            file = ClassFile.read(new DataInputStream(new ByteArrayInputStream(in.readAllBytes())));
+            file = ClassFile.read(in.readAllBytes());
         }
         classes.put(name, file);
         file.supertypes().forEach(this::visit);

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.syntax;
 
+import dev.lockstep.data.ClassFile;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.ApplicationEvent;
@@ -106,11 +107,11 @@ public final class ProtocolTypes {
                 .filter(file -> !file.isAbstract()
                         && !SHARED_MESSAGE.matcher(file.name()).matches())
                 .toList();
-        if (messages.removeIf(message -> message.methods().contains("kindName"))) {
+        if (messages.removeIf(message -> message.declaresMethod("kindName"))) {
             computed.addAll(List.of(TriggerPoint.SEND, TriggerPoint.RECEIVE));
         }
         List<ClassFile> timers = code.subtypes(Timer.class);
-        if (timers.stream().anyMatch(timer -> timer.methods().contains("name"))) {
+        if (timers.stream().anyMatch(timer -> timer.declaresMethod("name"))) {
             computed.add(TriggerPoint.TIMEOUT);
         }
         List<ClassFile> suggested = messages.stream()
@@ -184,7 +185,7 @@ public final class ProtocolTypes {
         return ownMessages.stream()
                 .filter(file -> names.isEmpty()
                         || names.contains(ClassFile.simpleName(file.name()))
-                        || file.methods().contains("kindName"))
+                        || file.declaresMethod("kindName"))
                 .flatMap(file -> load(file.name().replace('/', '.')).stream())
                 .toList();
     }

@@ -1,9 +1,15 @@
-package dev.lockstep.scenario.syntax;
+package dev.lockstep.data;
 
+import dev.lockstep.node.Internal;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The names in a class file (JVMS chapter 4). Reading them neither loads nor initializes the class. Class names are in
@@ -13,17 +19,20 @@ import java.util.List;
  * @param mentioned every class in the constant pool
  * @param used the classes whose fields, methods or constructors it refers to
  * @param strings its string constants
- * @param methods the names of the methods that it declares
+ * @param texts all strings in the constant pool, including names and descriptors
+ * @param methods the methods that it declares
  */
-record ClassFile(
+@Internal
+public record ClassFile(
         String name,
         boolean isAbstract,
         List<String> supertypes,
         List<String> mentioned,
         List<String> used,
         List<String> strings,
+        List<String> texts,
         List<String> enumConstants,
-        List<String> methods) {
+        List<Member> methods) {
 
     private static final int UTF8 = 1;
     private static final int LONG = 5;
@@ -36,7 +45,18 @@ record ClassFile(
     private static final int ACC_ABSTRACT = 0x400;
     private static final int ACC_ENUM = 0x4000;
 
-    static ClassFile read(DataInputStream in) throws IOException {
+    /**
+     * A field or method.
+     *
+     * @param parameterAnnotations for each parameter, the names of the elements that its annotations spell out, by the descriptor of
+     *     the annotation. Empty if no parameter has an annotation that is visible at run time
+     */
+    public record Member(
+            int flags, String name, String descriptor, List<Map<String, Set<String>>> parameterAnnotations) {}
+
+    /** Parses a class file of any version. */
+    public static ClassFile read(byte[] bytes) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         // the magic number and the version
         in.skipNBytes(8);
         Pool pool = new Pool(in);
@@ -46,7 +66,10 @@ record ClassFile(
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             supertypes.add(pool.text(in.readUnsignedShort()));
         }
-        List<String> enumConstants = members(in, pool, ACC_ENUM);
+        List<String> enumConstants = members(in, pool).stream()
+                .filter(field -> (field.flags & ACC_ENUM) != 0)
+                .map(Member::name)
+                .toList();
         return new ClassFile(
                 name,
                 isAbstract,
@@ -54,12 +77,18 @@ record ClassFile(
                 pool.texts(CLASS, CLASS),
                 pool.texts(FIELD, INTERFACE_METHOD),
                 pool.texts(STRING, STRING),
+                pool.texts(UTF8, UTF8),
                 enumConstants,
-                members(in, pool, 0));
+                members(in, pool));
+    }
+
+    /** Returns whether the class itself declares a method with this name. */
+    public boolean declaresMethod(String methodName) {
+        return methods.stream().anyMatch(method -> method.name.equals(methodName));
     }
 
     /** Returns the equivalent of {@link Class#getSimpleName} for a class name in internal form. */
-    static String simpleName(String name) {
+    public static String simpleName(String name) {
         int start = Math.max(name.lastIndexOf('/'), name.lastIndexOf('$')) + 1;
         while (start < name.length() && Character.isDigit(name.charAt(start))) {
             start++;
@@ -67,22 +96,63 @@ record ClassFile(
         return name.substring(start);
     }
 
-    /** Reads the table of fields or methods, and returns the names of those with all these access flags. */
-    private static List<String> members(DataInputStream in, Pool pool, int flags) throws IOException {
-        List<String> names = new ArrayList<>();
+    /** Reads the table of fields or methods. */
+    private static List<Member> members(DataInputStream in, Pool pool) throws IOException {
+        List<Member> members = new ArrayList<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            boolean isWanted = (in.readUnsignedShort() & flags) == flags;
+            int flags = in.readUnsignedShort();
             String name = pool.text(in.readUnsignedShort());
-            if (isWanted) {
-                names.add(name);
-            }
-            in.skipNBytes(2);
+            String descriptor = pool.text(in.readUnsignedShort());
+            List<Map<String, Set<String>>> annotations = List.of();
             for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                in.skipNBytes(2);
-                in.skipNBytes(in.readInt());
+                String attribute = pool.text(in.readUnsignedShort());
+                int length = in.readInt();
+                if (attribute.equals("RuntimeVisibleParameterAnnotations")) {
+                    annotations = parameterAnnotations(in, pool);
+                } else {
+                    in.skipNBytes(length);
+                }
             }
+            members.add(new Member(flags, name, descriptor, annotations));
+        }
+        return members;
+    }
+
+    // JVMS §4.7.18
+    private static List<Map<String, Set<String>>> parameterAnnotations(DataInputStream in, Pool pool)
+            throws IOException {
+        List<Map<String, Set<String>>> parameters = new ArrayList<>();
+        for (int left = in.readUnsignedByte(); left > 0; left--) {
+            Map<String, Set<String>> byType = new TreeMap<>();
+            for (int annotations = in.readUnsignedShort(); annotations > 0; annotations--) {
+                byType.put(pool.text(in.readUnsignedShort()), elementNames(in, pool));
+            }
+            parameters.add(byType);
+        }
+        return parameters;
+    }
+
+    private static Set<String> elementNames(DataInputStream in, Pool pool) throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (int pairs = in.readUnsignedShort(); pairs > 0; pairs--) {
+            names.add(pool.text(in.readUnsignedShort()));
+            skipValue(in, pool);
         }
         return names;
+    }
+
+    private static void skipValue(DataInputStream in, Pool pool) throws IOException {
+        int tag = in.readUnsignedByte();
+        int operand = in.readUnsignedShort();
+        if (tag == 'e') {
+            in.skipNBytes(2);
+        } else if (tag == '@') {
+            elementNames(in, pool);
+        } else if (tag == '[') {
+            for (int element = 0; element < operand; element++) {
+                skipValue(in, pool);
+            }
+        }
     }
 
     /** The constant pool. For an entry that refers to other entries, only the first reference is stored. */
