@@ -5,6 +5,8 @@ import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP_X1;
@@ -24,13 +26,17 @@ import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.lockstep.threads.files.NodeUrls;
+import dev.lockstep.threads.jdk.CurrentTime;
 import dev.lockstep.threads.jdk.IdentityHashes;
 import dev.lockstep.threads.jdk.Logging;
 import dev.lockstep.threads.jdk.StandardStreams;
+import dev.lockstep.threads.jdk.XmlReferences;
 import dev.lockstep.threads.reflection.EnumConstants;
 import dev.lockstep.threads.scheduler.CallSites;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +59,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** Redirects the calls in one class to their substitutes, and rejects calls that cannot be simulated. */
 final class CallRewriter {
+    private static final String RESOLVE_ENTITY = "(Ljava/lang/String;Ljava/lang/String;)Lorg/xml/sax/InputSource;";
+
     private static final ClassValue<Set<String>> METHOD_NAMES = new ClassValue<>() {
         @Override
         protected Set<String> computeValue(Class<?> type) {
@@ -86,7 +94,22 @@ final class CallRewriter {
             }
         }
         if (path.settings().hasCompleteJdk()) {
-            CallFilters.filterParameters(method);
+            filterParameters(method);
+        }
+    }
+
+    /** Corrects what the JDK passes to a guest's method: a log record, or the system id of an XML entity. */
+    private static void filterParameters(MethodNode method) {
+        if (method.desc.startsWith("(Ljava/util/logging/LogRecord;)") && !Modifier.isStatic(method.access)) {
+            method.instructions.insert(
+                    Bytecode.list(new VarInsnNode(ALOAD, 1), Bytecode.call(CurrentTime.class, "stampLogRecord")));
+        } else if (method.name.equals("resolveEntity")
+                && method.desc.equals(RESOLVE_ENTITY)
+                && !Modifier.isStatic(method.access)) {
+            method.instructions.insert(Bytecode.list(
+                    new VarInsnNode(ALOAD, 2),
+                    Bytecode.call(XmlReferences.class, "ofNode"),
+                    new VarInsnNode(ASTORE, 2)));
         }
     }
 
@@ -99,13 +122,20 @@ final class CallRewriter {
 
     /** Returns the code that replaces a call, or null to leave the call unchanged. */
     private @Nullable InsnList replacementOf(MethodNode method, MethodInsnNode call) {
-        InsnList replacement = unfilteredReplacementOf(method, call);
-        return path.settings().hasCompleteJdk()
-                ? new CallFilters(method, call, replacement, path).apply()
-                : replacement;
+        Class<?> host = path.inheritedFrom(call.owner, call.name, call.desc);
+        Class<?> declarer = host;
+        while (declarer != null && ClassNames.isLockstep(Type.getInternalName(declarer))) {
+            declarer = call.name.equals("<init>") || overrides(declarer, call) ? null : declarer.getSuperclass();
+        }
+        Call resolved = new Call(method, call, host, declarer == null ? "" : Type.getInternalName(declarer), null);
+        InsnList code = substitution(call);
+        if (code == null && declarer != null) {
+            code = adaptation(resolved, declarer);
+        }
+        return CallTable.filtered(resolved.replacedBy(code), path.settings());
     }
 
-    private @Nullable InsnList unfilteredReplacementOf(MethodNode method, MethodInsnNode call) {
+    private @Nullable InsnList substitution(MethodInsnNode call) {
         InsnList substituted = call.name.equals("<init>") ? construction(call) : redirection(call);
         if (substituted != null) {
             return substituted;
@@ -116,20 +146,19 @@ final class CallRewriter {
                     Bytecode.call(EnumConstants.class, "current"),
                     new TypeInsnNode(CHECKCAST, Type.getReturnType(call.desc).getInternalName()));
         }
-        Class<?> declarer = path.inheritedFrom(call.owner, call.name, call.desc);
-        while (declarer != null && ClassNames.isLockstep(Type.getInternalName(declarer))) {
-            declarer = call.name.equals("<init>") || overrides(declarer, call) ? null : declarer.getSuperclass();
+        return null;
+    }
+
+    /** Adapts, rejects or checks a JDK call that has no substitute. */
+    private @Nullable InsnList adaptation(Call resolved, Class<?> declarer) {
+        MethodInsnNode call = resolved.instruction();
+        String owner = resolved.jdkClass();
+        if (path.settings().hasCompleteJdk()
+                && (owner.startsWith("javax/xml/") || owner.startsWith("org/xml/") || owner.startsWith("org/w3c/"))) {
+            // only a JVM whose guests use XML pays for the detour of its URLs
+            NodeUrls.coverXml();
         }
-        if (declarer == null) {
-            return null;
-        }
-        InsnList withSetting = path.settings().hasCompleteJdk() ? ProcessAdapters.adapt(method, declarer, call) : null;
-        if (withSetting != null) {
-            return withSetting;
-        }
-        String owner = Type.getInternalName(declarer);
-        InsnList withFile = path.settings().hasCompleteJdk() ? FileArguments.adapt(method, owner, call) : null;
-        InsnList adapted = withFile != null ? withFile : CallAdapters.adapt(method, owner, call);
+        InsnList adapted = CallTable.adapted(resolved, path.settings());
         String rejection = adapted == null ? rejectionOf(owner, call) : null;
         if (adapted == null && rejection == null) {
             return InternalCalls.checked(type.name, declarer, call, path.settings());

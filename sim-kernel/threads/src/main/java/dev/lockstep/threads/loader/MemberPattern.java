@@ -1,8 +1,11 @@
 package dev.lockstep.threads.loader;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import org.objectweb.asm.Type;
 
 /**
@@ -22,7 +25,12 @@ final class MemberPattern {
 
     /** Returns a text such as {@code java.util.Scanner.<init>(File String)}. A field has no parameters. */
     static String signature(String owner, String name, String descriptor) {
-        StringJoiner signature = new StringJoiner(" ", owner.replace('/', '.') + "." + name + "(", ")");
+        return signature(owner.replace('/', '.') + "." + name, descriptor);
+    }
+
+    /** Returns a signature for patterns that name no class. */
+    static String signature(String name, String descriptor) {
+        StringJoiner signature = new StringJoiner(" ", name + "(", ")");
         if (descriptor.startsWith("(")) {
             for (Type parameter : Type.getArgumentTypes(descriptor)) {
                 String type = parameter.getClassName();
@@ -39,6 +47,19 @@ final class MemberPattern {
             }
         }
         return false;
+    }
+
+    /** Returns the names before the parentheses, or none if one of them has an asterisk. */
+    Set<String> names() {
+        Set<String> names = new TreeSet<>();
+        for (String[] parts : alternatives) {
+            int end = parts[0].indexOf('(');
+            if (end < 0) {
+                return Collections.emptySet();
+            }
+            names.add(parts[0].substring(0, end));
+        }
+        return names;
     }
 
     /** Returns false if no signature with this prefix matches. */

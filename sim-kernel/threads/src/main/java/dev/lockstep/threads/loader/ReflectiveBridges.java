@@ -34,7 +34,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Gives reflective calls of JDK members the effect of {@link CallAdapters} and {@link CallFilters}. Such a call goes to a generated
+ * Gives reflective calls of JDK members the effect of {@link CallTable}. Such a call goes to a generated
  * method that calls the member directly, and is rewritten like any other.
  */
 public final class ReflectiveBridges {
