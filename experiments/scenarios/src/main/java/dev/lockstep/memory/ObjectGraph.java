@@ -1,6 +1,5 @@
 package dev.lockstep.memory;
 
-import com.google.common.collect.Sets;
 import dev.lockstep.protocol.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
@@ -49,8 +48,7 @@ final class ObjectGraph {
     private final HeapLayout layout;
     private final Predicate<Object> isBoundary;
     private final FieldSize root = new FieldSize();
-    private final Set<Object> seen = Sets.newIdentityHashSet();
-    private final Deque<Object> pending = new ArrayDeque<>();
+    private final ObjectWalk walk = new ObjectWalk();
     private final Deque<FieldSize> pendingPaths = new ArrayDeque<>();
     private Predicate<Object> isData = object -> false;
     private Set<Object> stored = Set.of();
@@ -98,15 +96,14 @@ final class ObjectGraph {
 
     /** Omits these objects, and all that only they refer to, unless they are already counted. */
     void exclude(Set<Object> objects) {
-        seen.addAll(objects);
+        walk.exclude(objects);
     }
 
     /** Adds a root, even if it is a boundary. An empty name adds its fields directly. */
     void add(String name, Object object) {
-        if (seen.add(object)) {
+        if (walk.add(object)) {
             FieldSize path = name.isEmpty() ? root : root.child(new Object(), name);
             path.refersTo(object.getClass());
-            pending.add(object);
             pendingPaths.add(path);
         }
     }
@@ -124,11 +121,11 @@ final class ObjectGraph {
      * @param mayContinue receives the {@link #work} so far; the result is empty if it returns false
      */
     Optional<FieldSize> measure(LongPredicate mayContinue) {
-        while (!pending.isEmpty()) {
+        while (walk.hasNext()) {
             if (!mayContinue.test(work)) {
                 return Optional.empty();
             }
-            visit(pending.remove(), pendingPaths.remove());
+            visit(walk.next(), pendingPaths.remove());
         }
         return Optional.of(root);
     }
@@ -140,7 +137,7 @@ final class ObjectGraph {
 
     /** Returns the objects that were reached, except for boxed numbers in a model. */
     Set<Object> objects() {
-        return seen;
+        return walk.reached();
     }
 
     private void follow(@Nullable Object object, FieldSize path) {
@@ -163,8 +160,7 @@ final class ObjectGraph {
         holdsStored |= isStored;
         if (shape.isBox() && layout.isModel()) {
             path.add(layout.objectBytes(shape.primitiveBytes(), 0), 1);
-        } else if (seen.add(object)) {
-            pending.add(object);
+        } else if (walk.add(object)) {
             pendingPaths.add(isData.test(object) ? path.data() : isStored ? path.records() : path);
         }
         return true;

@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.measure.linearizability.StaleReads;
+import dev.lockstep.memory.StateSize;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Run;

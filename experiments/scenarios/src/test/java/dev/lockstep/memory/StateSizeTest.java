@@ -1,4 +1,4 @@
-package dev.lockstep.scorecard;
+package dev.lockstep.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
