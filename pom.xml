@@ -45,8 +45,9 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The profile ci adds the tests tagged "ci"; the profile proofs runs those tagged "slow" or "validation". -->
-    <excludedGroups>ci,slow,validation</excludedGroups>
+    <!-- The profile ci adds the tests tagged "ci"; the profile proofs runs those tagged "slow" or "validation".
+         .ci/run runs those tagged "full" only in the parts of the full tier. -->
+    <excludedGroups>ci,slow,full,validation</excludedGroups>
 
     <!-- Regular tests spend most of their time in cold code, so they run without the optimizing compiler. -->
     <test.forks>1</test.forks>
@@ -701,7 +702,7 @@
       <id>ci</id>
       <properties>
         <packaging.goals>verify|package|install|deploy</packaging.goals>
-        <excludedGroups>slow,validation</excludedGroups>
+        <excludedGroups>slow,full,validation</excludedGroups>
         <test.tries>400</test.tries>
         <api-check.phase>process-classes</api-check.phase>
         <format-check.phase>verify</format-check.phase>

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Leaks and exceeded memory limits: in each kind of object, partial, and beside each excuse. */
+@Tag("ci")
 class MemoryMatrixTest {
 
     private static final String LOAD = "workload.openLoop.";

@@ -102,6 +102,7 @@ class NoFalseAlarmTest {
     }
 
     /** The stores take turns, unless the matrix is complete and a cell does not keep others waiting. */
+    @Tag("full")
     @TestFactory
     List<DynamicTest> noEntryPointFailsACorrectStore() {
         Matrix matrix = new Matrix();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class AvailabilityOfRunsTest {
 
     private static final String WAN = "network={topology: {regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}}}";
@@ -30,6 +31,7 @@ class AvailabilityOfRunsTest {
     /** From 400 operations per second across regions some client always waits, so the outages are the long gaps between responses. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void theMainJobAgreesWithItsOperationHistory() {
         HistoryRecorder recorder = new HistoryRecorder();
         Scenario scenario = ScenarioTree.of(new RaftAcrossRegions().scenario())
@@ -96,7 +98,6 @@ class AvailabilityOfRunsTest {
         assertThat(result.faultImpacts().get(0).throughputLost()).isTrue();
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -118,6 +118,7 @@ class CatalogTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("simulatedAndReal")
     void theMainOfAnEntryRunsThatEntry(CatalogEntry entry) throws IOException {
@@ -149,6 +150,7 @@ class CatalogTest {
         assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("entries")
     void aShortVariantPassesAndMakesProgress(CatalogEntry entry) {
@@ -189,7 +191,7 @@ class CatalogTest {
         }
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft-large", "raft-large-groups", "pbft-large", "gossip-large", "gossip-swim-large"})
     void aSmallVariantOfALargeScenarioIsDecidedThroughItsFaults(String name) {

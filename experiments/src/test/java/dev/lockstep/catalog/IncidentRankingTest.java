@@ -47,6 +47,7 @@ class IncidentRankingTest {
     /** One run at 10 op/s has 440 requests and so a sampling error of 2 points. The mean of 20 has half a point. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void theRankingAndTheValuesDoNotDependOnTheRequestRate() {
         List<String> incidents = List.of(ISOLATED_MEMBER, NO_WRITES, ROLLING_RESTART, FIRST_ELECTION);
         double[] expected = {0.756, 0.85, 1, 1};

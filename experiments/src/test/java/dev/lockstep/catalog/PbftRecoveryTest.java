@@ -25,6 +25,7 @@ class PbftRecoveryTest {
 
     private static final Scenario ATTACKED = new PbftRecovery().scenario();
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -56,6 +57,7 @@ class PbftRecoveryTest {
                         .contains("faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4"));
     }
 
+    @Tag("full")
     @Test
     void rebootsAloneDoNotMakeALiarCorrect() {
         Scenario scenario = ScenarioTree.of(ATTACKED)

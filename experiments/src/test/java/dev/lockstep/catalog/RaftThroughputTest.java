@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class RaftThroughputTest {
 
     private static final Scenario BASE = new RaftThroughput().scenario();
@@ -59,7 +60,7 @@ class RaftThroughputTest {
         assertThat(row.measuredPerSecond()).isCloseTo(row.boundPerSecond(), withPercentage(1));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void throughputRisesWithClientsAndFallsWithServers() {
         double few = row(BASE, SMALL, 5, 2).measuredPerSecond();

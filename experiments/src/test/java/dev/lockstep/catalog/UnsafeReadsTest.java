@@ -47,6 +47,7 @@ class UnsafeReadsTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void aLeaseSurvivesAClockThatRunsAsSlowlyAsTheBoundAllows() {
         assertEverySeedPasses(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 1)));

@@ -58,7 +58,7 @@ class FaultNotesTest {
         assertThat(Files.readString(page)).contains("had no effect").containsOnlyOnce("partition [0, 1]");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"run FILE, link", "run FILE --trials 2, link in 2 runs", "sweep FILE --seeds 1..2, link in 2 runs"})
     void aCommandReportsALossyLinkThatIsFasterThanTcp(String command, String where) throws IOException {

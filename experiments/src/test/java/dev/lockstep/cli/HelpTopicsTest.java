@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** {@code lockstep help TOPIC} explains every name that users write or read. */
+@Tag("ci")
 class HelpTopicsTest {
 
     private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream());
@@ -63,7 +64,6 @@ class HelpTopicsTest {
     }
 
     @Test
-    @Tag("ci")
     void everyMetricAndAliasHasItsDefinition() {
         List<Metric> metrics = Protocols.all().stream()
                 .flatMap(protocol -> MetricRegistry.of(protocol).all().stream())
@@ -77,7 +77,6 @@ class HelpTopicsTest {
     }
 
     @Test
-    @Tag("ci")
     void theManualDescribesEveryScenarioFieldAndEveryOptionOfABuiltInProtocol() {
         Set<String> builtIn =
                 Set.of("", "raft", "pbft", "gossip", "rumor", "anti-entropy", "swim", "broadcast", "queue", "server");
@@ -90,7 +89,6 @@ class HelpTopicsTest {
     }
 
     @Test
-    @Tag("ci")
     void theManualDescribesEveryCheck() throws IOException {
         Set<String> names = new TreeSet<>(List.of("linearizability", "node-failed", "repeatable"));
         for (String module : List.of("sim-kernel", "protocols", "experiments")) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every result of several runs has the window, a note of the runs and a note of their scenario. */
+@Tag("ci")
 class RunNotesTest {
     private static final String SCENARIO =
             "{protocol: raft, nodes: 3, clients: 1, duration: 5s, runtimeRevision: 5, workload: {openLoop: {rate: 50}},"
@@ -37,7 +38,7 @@ class RunNotesTest {
                         + ", target: [latency.p50<1s], acceptable: [latency.p50<2s], critical: [latency.p50<3s]}]}");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -63,7 +64,6 @@ class RunNotesTest {
         assertInEveryFormat("compare --stored @whole @merged");
     }
 
-    @Tag("ci")
     @Test
     void baselinesReportThem() throws IOException {
         assertReported(output("baseline save @base.json --suite @suite.yaml --seeds 1..3"));

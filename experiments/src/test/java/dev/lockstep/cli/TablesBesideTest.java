@@ -55,6 +55,7 @@ class TablesBesideTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void searchesAndRealThreadsTellWhatTheyMadeOfThemToo() {
         String note = "note: 1 of 3 operations of the trace are not invoked";
         assertThat(execute("real", folder + "/s.yaml", "--set", "duration=2s").out)

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Wherever a run is judged, a check that came to no answer is named, and not counted as one that held. */
+@Tag("ci")
 class UndecidedChecksTest {
 
     private static final String TEXT = "never-marked is undecided for key 7 (";
@@ -73,7 +74,6 @@ class UndecidedChecksTest {
                 .contains("\nreproduced: undecided for key 7");
     }
 
-    @Tag("ci")
     @Test
     void anExplorationWithoutAnEnabledCheckSucceeds() {
         Output output = execute(
@@ -99,7 +99,6 @@ class UndecidedChecksTest {
         assertThat(output.out).contains("nothing was checked; checks.undecided=FAIL");
     }
 
-    @Tag("ci")
     @Test
     void anExplorationThatNeverDecidesACheckHasNoVerdictInItsShardsOrTheirMerge() {
         String[] explore = {"explore", scenario, "--seeds=1..2", "--strategy=random", "--cover=none"};
@@ -112,7 +111,6 @@ class UndecidedChecksTest {
         }
     }
 
-    @Tag("ci")
     @Test
     void aCheckThatThrowsGivesNoVerdictUnlessAnotherRunFails() {
         String bug = "--set=options.bug=CHECK_AT_END";
@@ -241,7 +239,6 @@ class UndecidedChecksTest {
         assertThat(execute("history", "export", "--format", "csv").out).contains("undecidedChecks");
     }
 
-    @Tag("ci")
     @Test
     void realThreadsNameThem() {
         Output output = execute("real", scenario);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test scripts what happens between two polls, so no test depends on time. */
+@Tag("ci")
 class WatchTest {
 
     private static final String SERVICE = "META-INF/services/dev.lockstep.protocol.Protocol";
@@ -165,7 +166,6 @@ class WatchTest {
         assertThat(err.toString(UTF_8)).contains("capsule", "run 1 FAILED").doesNotContain("run 2");
     }
 
-    @Tag("ci")
     @Test
     void aRecompiledServerStartsARunWithItsNewClasses() throws IOException {
         Path classes = directory.resolve("classes");
@@ -237,7 +237,6 @@ class WatchTest {
     }
 
     @Test
-    @Tag("ci")
     void theClassesOfEarlierRunsAreUnloaded() throws IOException {
         Path jar = Files.write(directory.resolve("mine.jar"), jar("takeovers"));
         Files.writeString(scenario, "protocol: primary-backap\n" + SMALL);

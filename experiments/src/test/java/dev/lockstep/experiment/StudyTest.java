@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.workload.Workloads;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class StudyTest {
                         "StudyTest.thePageHas");
     }
 
+    @Tag("ci")
     @Test
     void theWorstVerdictLeadsAndItsConclusionIsMarked() {
         Path page = directory.resolve("study.md");

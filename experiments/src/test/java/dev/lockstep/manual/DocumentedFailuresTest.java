@@ -31,6 +31,7 @@ class DocumentedFailuresTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void noEarlierSeedFailsAndTheFixPassesEveryTrial() {
         Scenario buggy = Scenario.fromYaml(yaml(README));
         Scenario fixed = Scenario.fromYaml(yaml(README).replace("ownTermFirst: false", "ownTermFirst: true"));

@@ -49,6 +49,7 @@ class JavaSamplesTest {
     @TempDir
     private Path directory;
 
+    @Tag("full")
     @Test
     void theFirstExperimentIsTheCatalogClassAndPrintsItsSample() throws Exception {
         String program = blocks(GUIDE, "java").get(0);
@@ -69,6 +70,7 @@ class JavaSamplesTest {
         assertThat(directory.resolve("raft-loss.html")).content().contains("Sweep of raft");
     }
 
+    @Tag("full")
     @Test
     void theExperimentSamplesOfTheReferenceRunInSequence() throws Exception {
         assertThat(run(inMain(String.join("\n", blocks(EXPERIMENTS, "java")))))

@@ -42,6 +42,7 @@ class LabPageTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aRunIsStartedWatchedStoppedAndComparedOnDesktopAndPhone() throws Exception {
         HistoryFiles history = new HistoryFiles(folder.resolve("history.duckdb"));

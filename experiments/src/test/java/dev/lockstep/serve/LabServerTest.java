@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("ci")
 class LabServerTest {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -107,6 +108,7 @@ class LabServerTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aRunOnRealThreadsHasAReport() throws Exception {
         String[] real = {
             "real",
@@ -259,7 +261,6 @@ class LabServerTest {
         assertThat(get("/").statusCode()).isEqualTo(200);
     }
 
-    @Tag("ci")
     @Test
     void aHistoryThatAnotherProcessUsesIsToldAndRunsGoOn() throws Exception {
         start(null);

@@ -116,6 +116,7 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void theLiveHeapOfAServerIsProbedUnlessTheLeakCheckIsOff() throws IOException {
         String threshold = "--threshold=process.max.live_heap_mib<500";
 
@@ -170,6 +171,7 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aStoppedLeaderRunsItsHooksAndRestartsWithItsOverridesAndItsExitFails() {
         RealResult result = run(
                 "duration=100s",
@@ -193,12 +195,14 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void theLogOfAFailedStartKeepsItsLines() throws IOException {
         assertThat(real(2, "--jvm-option=-Xmx1k")).contains("it has logged:\n    WARN ");
     }
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void anInterruptedStartNamesTheNodeThatIsNotReady() throws Exception {
         Process lockstep = launch("--set=options.client.settings.port=7001");
         try {
@@ -241,6 +245,7 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
         Process lockstep = launch("--set=faults=[{pause: {node: 0, at: 100ms}}]");
         List<ProcessHandle> children;

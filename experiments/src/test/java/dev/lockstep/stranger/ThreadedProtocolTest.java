@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A protocol whose replicas are threaded guests, through the Java API and the commands. */
+@Tag("ci")
 class ThreadedProtocolTest {
     private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
 
@@ -71,7 +72,6 @@ class ThreadedProtocolTest {
     }
 
     @Test
-    @Tag("ci")
     void aLeakInAStaticFieldOfAGuestIsNamedWithoutChangingTheRun() {
         String yaml = "{protocol: journal, nodes: 1, clients: 1, duration: 5m, options: {bug: LEAK},"
                 + " workload: {openLoop: {rate: 4, operations: {readShare: 0, keys: {count: 5}}}}, checks: {leaks: true}}";

@@ -116,6 +116,7 @@ class ZooTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"sequence", "view", "digest"})
     void aReusedCertificateExposesAMissingComparisonFromRevisionSix(String field) throws Exception {

@@ -232,6 +232,7 @@ final class FaultPlanTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void aPlanOfManyFaultsIsReadAgain() {
         List<Fault> faults = new ArrayList<>();

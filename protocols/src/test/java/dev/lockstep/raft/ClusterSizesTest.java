@@ -16,7 +16,7 @@ class ClusterSizesTest {
 
     private static final int OPERATIONS = 100;
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 6, 8, 100, 101, 1000, 1001})
     void aClusterOfAnySizeElectsALeaderAndReplicates(int servers) {

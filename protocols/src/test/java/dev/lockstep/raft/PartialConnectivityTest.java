@@ -34,6 +34,7 @@ class PartialConnectivityTest {
 
     /** The leader's messages arrive, and those to it do not: it leads, and cannot commit. */
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "false, false, false, LOST",
@@ -49,7 +50,7 @@ class PartialConnectivityTest {
     }
 
     /** A follower hears nobody, and is heard: its elections reach a healthy leader. */
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "false, false, false, DISRUPTED",
@@ -79,7 +80,7 @@ class PartialConnectivityTest {
     }
 
     /** All talk with server 1 only, which follows the leader: nobody else could win, and it does not try. */
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "false, false, false, MOVED",

@@ -44,6 +44,7 @@ class RaftClusterTest {
      * through the log; reads by followers; reads under a lease.
      */
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void crashesLossesAndPartitionsBreakNothingAndEveryOperationIsAnsweredInTheEnd(int variant) {

@@ -14,6 +14,7 @@ import dev.lockstep.statemachine.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** SnapshotOptions in whole clusters in virtual time, with every invariant on (§7; dissertation, chapter 5). */
@@ -115,6 +116,7 @@ class SnapshotClusterTest {
         assertThat(answered).isPositive();
     }
 
+    @Tag("ci")
     @Test
     void crashesLossesAndPartitionsBreakNothingWithSnapshotsOfAnySize() {
         for (long seed = 0; seed < 60; seed++) {
@@ -128,6 +130,7 @@ class SnapshotClusterTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void logsAndWhatCheckersRememberOfThemStayShort() {
         ReplicaLogs replicas = new ReplicaLogs(5, Configuration.ofFirst(5));

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each garbage collector in a separate JVM, which performs one collection under both meters. */
 @Tag("slow")
+@Tag("full")
 class CollectorsTest {
 
     @ParameterizedTest

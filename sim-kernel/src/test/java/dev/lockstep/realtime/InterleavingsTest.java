@@ -20,6 +20,7 @@ class InterleavingsTest {
 
     private static final int SCHEDULES = 400;
 
+    @Tag("full")
     @Test
     void mailThatComesWhileATurnEndsIsRead() {
         check(() -> {

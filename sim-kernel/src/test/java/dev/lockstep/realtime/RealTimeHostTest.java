@@ -60,6 +60,7 @@ class RealTimeHostTest {
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
     @Tag("slow")
+    @Tag("full")
     void aMessageIsNeverRecordedAsReceivedBeforeItIsSent(Threads threads, int network) {
         int rallies = 50;
         int balls = 300;
@@ -92,6 +93,7 @@ class RealTimeHostTest {
 
     /** A lost wake-up of a node or of the coordinator would stall the exchange, and the run would never end. */
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
     void noWakeUpIsLost(Threads threads, int network) {

@@ -137,6 +137,7 @@ class WorkGrowthTest {
                 () -> assertGrowth(NODE_FACTOR, "event", small.perEvent(), large.perEvent()));
     }
 
+    @Tag("full")
     @ParameterizedTest(name = "{0}, threads={1}")
     @MethodSource("faults")
     void workDoesNotGrowWithTheNumberOfFaults(Family faults, int threads) throws ReflectiveOperationException {

@@ -30,7 +30,7 @@ class PlantedBugTest {
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aHastyAcknowledgementShrinksToOneCrashThatLosesWhatWasAcknowledged() {
         PropertyRun run = PropertyRun.of(Broken.Hasty.class, folder);

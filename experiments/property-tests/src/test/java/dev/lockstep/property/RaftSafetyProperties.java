@@ -14,6 +14,7 @@ import net.jqwik.api.domains.Domain;
 class RaftSafetyProperties {
 
     @Tag("slow")
+    @Tag("full")
     @FullSample(tries = 100)
     @Property(tries = 40, seed = "1")
     void noFaultsBreakSafety(

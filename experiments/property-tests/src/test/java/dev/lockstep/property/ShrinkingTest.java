@@ -102,6 +102,7 @@ class ShrinkingTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @FullSample(tries = 10)
     @Property(tries = 2, seed = "1")
     void everyScenarioOnTheWayDownIsValidHealsInTimeAndIsSimpler(@ForAll long seed) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cells of the scorecard against closed forms, at one tolerated fault: 3 Raft servers, 4 PBFT replicas and 2 gossip nodes. */
 @Tag("slow")
+@Tag("full")
 class ScorecardTest {
 
     private static final double HOP_MILLIS = 0.25;

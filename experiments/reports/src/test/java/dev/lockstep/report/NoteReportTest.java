@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class NoteReportTest {
                 .bind(LockstepMapper.json().toTree(Map.of("stopped", "TIME_LIMIT", "caveats", notes)), RunNotes.class);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -109,6 +111,7 @@ class NoteReportTest {
                 .isEqualTo(isNoted);
     }
 
+    @Tag("ci")
     @Test
     void theRegionsOfTheLeadersAreCounted() {
         assertThat(new NoteReport(counts("protocol: pbft, " + WAN)).lines())

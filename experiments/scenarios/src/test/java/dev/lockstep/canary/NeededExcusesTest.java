@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each {@link Excuse} prevents a false alarm: a correct system fails without it. */
+@Tag("ci")
 class NeededExcusesTest {
 
     private static final String RAFT =
@@ -112,6 +113,7 @@ class NeededExcusesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     @Tag("canary")
     void soDoesAnOverloadedOneOnRealThreads() {
         assertNeeded(

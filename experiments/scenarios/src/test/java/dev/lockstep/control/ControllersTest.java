@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,7 @@ class ControllersTest {
         assertThat(repeated.decisions()).hasSize(5).isEqualTo(result.decisions());
     }
 
+    @Tag("ci")
     @Test
     void onRealThreadsAChangeIsAppliedAndAFailureEndsTheRun() {
         Controller changesThenThrows = (window, controls) -> {
@@ -235,6 +237,7 @@ class ControllersTest {
         assertThat(capsule.replay(ProgressListener.NONE).differences()).isEmpty();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aControllerThatBlocksFailsTheRunOnBothHosts(boolean returnsWhenInterrupted) {
@@ -287,6 +290,7 @@ class ControllersTest {
                 .hasMessageContaining(message);
     }
 
+    @Tag("ci")
     @Test
     void adaptiveLoadFindsTheCapacityFromBelowAndFromAbove() {
         for (int rate : List.of(40, 600)) {

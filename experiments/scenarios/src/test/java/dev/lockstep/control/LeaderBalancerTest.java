@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class LeaderBalancerTest {
 
     private static final ScenarioTree CLUSTER = ScenarioTree.parse("""
@@ -165,7 +166,7 @@ class LeaderBalancerTest {
         assertThat(toIsolated).isBetween(1L, 6L);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void balancingByLoadSpreadsHotGroupsAndComesToRest() {
         RunResult result = run(

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class LeakCheckTest {
 
     static Scenario scenario(Keeps keeps, String... assignments) {
@@ -131,7 +132,7 @@ class LeakCheckTest {
     }
 
     @ParameterizedTest
-    @Tag("ci")
+    @Tag("full")
     @ValueSource(booleans = {true, false})
     void aRunIsNotAccusedOfWhatAConcurrentOneLeaks(boolean isOtherChecked) throws Exception {
         RunResult alone = Runner.run(scenario(Keeps.NOTHING), 1);
@@ -157,6 +158,7 @@ class LeakCheckTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aStoreThatFillsItsKeySpaceIsNotAccused() {
         String keys = "workload.openLoop.operations.keys.count=";
         assertVerdict(scenario(Keeps.STORE, "nodes=1", keys + 600), CheckStatus.PASSED, "store holds");
@@ -171,6 +173,7 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @Tag("slow")
+    @Tag("full")
     @ValueSource(ints = {150, 300, 600, 1200, 2400, 5000})
     void aStoreIsNotAccusedAtAnyStageOfFilling(int keys) {
         Scenario scenario = scenario(Keeps.STORE, "workload.openLoop.operations.keys.count=" + keys);
@@ -232,6 +235,7 @@ class LeakCheckTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aRisingLoadExcusesGrowthOnlyWhileItRises() {
         assertVerdict(
                 scenario(Keeps.LATE_TICKS, "workload.openLoop.rate={ramp: {from: 1, to: 4, over: 5m}}"),
@@ -279,6 +283,7 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @Tag("slow")
+    @Tag("full")
     @ValueSource(
             strings = {
                 "raft, options: {snapshots: {everyEntries: 200, trailingEntries: 100}}",

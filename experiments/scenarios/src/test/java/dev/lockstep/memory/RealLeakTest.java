@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run with enough heap probes takes 40 s, so most of these tests probe the nodes of a simulation instead. */
+@Tag("ci")
 class RealLeakTest {
 
     private static final long PROBE_NANOS = 5_000_000_000L;

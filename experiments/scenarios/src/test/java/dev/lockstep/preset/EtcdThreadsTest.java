@@ -29,6 +29,7 @@ class EtcdThreadsTest {
         assertThat(result.operationsPerSecond()).isBetween(minRate, maxRate);
     }
 
+    @Tag("full")
     @Test
     void aLoadJustBelowTheCapacityOfTheApplyThreadIsSustained() {
         RunResult result = run(5, "", SLOW_APPLY, offered(470));
@@ -47,6 +48,7 @@ class EtcdThreadsTest {
         assertThat(result.nodes().get(0).meanInbox() > 100).isEqualTo(isOverloaded);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {AT_LEADER, "requests: {members: [1]}", ""})
     void manyLargeWritesCauseNoElection(String options) {

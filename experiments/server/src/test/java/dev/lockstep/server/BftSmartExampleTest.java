@@ -71,6 +71,7 @@ final class BftSmartExampleTest {
         assertThat(run().fingerprint()).isEqualTo(result.fingerprint());
     }
 
+    @Tag("full")
     @Test
     void quorumsThatDoNotIntersectViolateLinearizability() throws Exception {
         assertThat(run("options.variables.f=3", "workload.closedLoop.thinkTime=1s")

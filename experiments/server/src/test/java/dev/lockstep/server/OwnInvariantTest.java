@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Finding and explaining the violations of an application's own invariant. */
+@Tag("ci")
 final class OwnInvariantTest {
 
     public static final class CatchesUp implements Invariant {
@@ -124,7 +125,7 @@ final class OwnInvariantTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("full")
     void generatedTriggersFindALostWatch() {
         String model = "faultModel={faults: [resetConnection], nodes: [subscriber]}";
 

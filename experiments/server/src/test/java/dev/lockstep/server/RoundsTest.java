@@ -22,11 +22,13 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs with rounds on whole servers. */
+@Tag("ci")
 final class RoundsTest {
     /** The servers have their state in memory and never reconnect, so they survive only pauses. */
     private static final String TOY = """

@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code explore --shard} and {@code merge}. In the commands, {@code @name} is a temporary directory. */
+@Tag("ci")
 class ExplorationMergeTest {
 
     private static final String EXPLORE = "explore echo-test --set duration=2s --strategy random --json ";

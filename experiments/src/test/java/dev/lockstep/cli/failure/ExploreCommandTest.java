@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code explore} on protocols as they are, and on reads that may be stale. */
+@Tag("ci")
 class ExploreCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -52,7 +53,6 @@ class ExploreCommandTest {
         assertThat(first.path("story")).isNotEmpty();
     }
 
-    @Tag("ci")
     @Test
     void theSameCommandGoesOnWhereItEnded() {
         assertThat(stale("1..1")).isEqualTo(ExitCode.FAILED);

@@ -25,6 +25,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
+@Tag("ci")
 class ShrinkCommandTest {
 
     @TempDir
@@ -67,7 +68,7 @@ class ShrinkCommandTest {
                 .contains("answer-limit");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void anUnfinishedSearchPrintsTheCommandThatContinuesIt() {
         String shrunk = folder.resolve("capsule-echo-test-seed-1-shrunk.json").toString();
@@ -79,7 +80,6 @@ class ShrinkCommandTest {
         assertThat(execute("shrink", shrunk).out).contains("\n0 of ").doesNotContain("did not finish", "\ncontinue ");
     }
 
-    @Tag("ci")
     @Test
     void theTestFailsForTheSameReason() throws Exception {
         execute("shrink", capsule.toString());
@@ -142,7 +142,6 @@ class ShrinkCommandTest {
         assertThat(output.out).contains("nothing to shrink: the failure no longer reproduces");
     }
 
-    @Tag("ci")
     @Test
     void runsAndSweepsShrinkWhatFails() {
         String failing = "options.breakAfter=100";

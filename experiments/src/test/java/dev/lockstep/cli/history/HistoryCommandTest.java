@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class HistoryCommandTest {
 
     @TempDir
@@ -234,7 +235,6 @@ class HistoryCommandTest {
                 .hasLineCount(1);
     }
 
-    @Tag("ci")
     @Test
     @Timeout(value = 2, unit = TimeUnit.MINUTES)
     void aRunIsRecordedWithoutTheDatabase() throws Exception {

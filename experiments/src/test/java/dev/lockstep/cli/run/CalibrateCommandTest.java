@@ -91,6 +91,7 @@ class CalibrateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void javaAndTheCommandReportTheSamePoorFitOfAThirdPartyProtocol() throws IOException {
         Path table = table("""
                 3,write,leader,1,256,200

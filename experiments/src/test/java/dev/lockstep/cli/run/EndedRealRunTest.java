@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a run on real threads leaves whose process is told to end. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class EndedRealRunTest {
 
     @TempDir

@@ -100,6 +100,7 @@ class BenchCommandTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws Exception {
         Files.writeString(Path.of(suite), SUITE.replace("category: latency", "alone: true\n    category: latency"));

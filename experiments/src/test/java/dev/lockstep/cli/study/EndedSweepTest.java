@@ -72,6 +72,7 @@ class EndedSweepTest {
         assertThat(rows("cells.csv").get(1)).startsWith("0," + runs + ",0,operationsPerSecond," + runs + ",");
     }
 
+    @Tag("full")
     @Test
     void aSweepThatIsKilledLeavesWholeRows() throws Exception {
         process.destroyForcibly().waitFor();

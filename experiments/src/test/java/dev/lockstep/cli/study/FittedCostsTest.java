@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class FittedCostsTest {
 
     private static final FittedCosts.Alternative BEST = fit("best", 10);
@@ -178,7 +179,6 @@ class FittedCostsTest {
         assertThat(tree.with(List.of(advice)).bind().notes()).isEmpty();
     }
 
-    @Tag("ci")
     @Test
     void resultsRepeatTheWarningsAndTheWorstError() throws IOException {
         Files.writeString(Path.of(costs), "\nwarnings: [POOR FIT]", StandardOpenOption.APPEND);
@@ -192,7 +192,7 @@ class FittedCostsTest {
                 .allSatisfy(text -> assertThat(text).contains("POOR FIT", "at worst 2.50"));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theScorecardAndItsPageRepeatTheCaveats() throws IOException {
         Files.writeString(Path.of(costs), "\nwarnings: [POOR FIT]", StandardOpenOption.APPEND);
@@ -268,7 +268,6 @@ class FittedCostsTest {
         assertThat(run(2, "predict", file, "--costs", costs)).contains("cannot predict real threads");
     }
 
-    @Tag("ci")
     @Test
     void saturateAndJavaGiveTheSameRange() throws IOException {
         CapacityResult result = experiment().capacity().assertPassed().report(directory.resolve("page.md"));
@@ -306,7 +305,7 @@ class FittedCostsTest {
         assertThat(run(0, "saturate", file, "--seeds=1", "--most=200")).contains("2 more searches", " to above 200");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theRangeCanBeSkippedAndAddedByResuming() throws IOException {
         Path out = directory.resolve("out");
@@ -332,7 +331,7 @@ class FittedCostsTest {
         assertThat(run(2, sweep)).contains("costs.fit=fast", "recorded with another scenario");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void shardsOfABuiltInScenarioMerge() {
         for (int shard = 1; shard <= 2; shard++) {
@@ -363,7 +362,7 @@ class FittedCostsTest {
                 .contains("range over fits");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void alternativesUseTheSeedsAtWhichACellStopped() {
         ExperimentResult result =
@@ -373,7 +372,6 @@ class FittedCostsTest {
                 .containsExactly(30L, 30L, 30L);
     }
 
-    @Tag("ci")
     @Test
     void aCheckThatFailsOnlyWithAnAlternativeFailsTheStudy() {
         Experiment broken = experiment().vary("options.breakAfter", 1200);

@@ -59,7 +59,7 @@ class GrowthCommandTest {
         assertThat(output.out).contains("exceeded its CPU budget", "1 undecided");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theQuickFormVariesEveryDimensionOfAPlugIn() {
         JsonNode rows = LockstepMapper.json()

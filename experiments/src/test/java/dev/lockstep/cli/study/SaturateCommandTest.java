@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class SaturateCommandTest {
 
     /** A server that takes exactly a millisecond, so that it serves at most 1,000 operations per second. */
@@ -69,7 +70,6 @@ class SaturateCommandTest {
                 .containsPattern("runs         \\d+ of 6 s virtual each, seeds 1..3;");
     }
 
-    @Tag("ci")
     @Test
     void aBoundOfFailureTakesThePlaceOfTheUsualOne() {
         assertThat(saturate("--seeds", "1", "--threshold", "failed<1%", "--threshold", "steady.p99<10ms").out)

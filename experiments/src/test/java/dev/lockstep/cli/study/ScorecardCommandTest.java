@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lockstep compare} with protocols. Slow CPUs and a light load keep the runs short. */
+@Tag("ci")
 class ScorecardCommandTest {
 
     private static final String SMALL = " --seeds 1..2 --sizes 2 --set nodes=3 --set clients=3"
@@ -51,7 +52,7 @@ class ScorecardCommandTest {
                 .contains("gossip has the lowest median latency", "p50 latency against load");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theResultDoesNotDependOnTheNumberOfWorkers() {
         String arguments = "gossip anti-entropy --json" + SMALL;
@@ -96,7 +97,6 @@ class ScorecardCommandTest {
         assertThat(run("replay", capsule.toString()).out).contains("reproduced: ");
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"WRONG_READS", "LOST_WRITES"})
     void aDefectThatNoCheckCoversShowsInTheMeasurements(String defect) {
@@ -118,6 +118,7 @@ class ScorecardCommandTest {
                 .doesNotContain("highest peak throughput", "all checks held");
     }
 
+    @Tag("full")
     @Test
     void swimWithUserEventsIsComparedOnWrites() {
         assertThat(compare("gossip swim --set swim.options.extensions.userEvents.enabled=true" + SMALL).out)
@@ -126,6 +127,7 @@ class ScorecardCommandTest {
                 .doesNotContain("no operation succeeded");
     }
 
+    @Tag("full")
     @Test
     void aCellThatDoesNotApplySaysSo() {
         String out = compare("pbft rumor" + SMALL.replace("nodes=3", "nodes=4")).out;

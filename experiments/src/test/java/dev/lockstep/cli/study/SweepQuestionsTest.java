@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a sweep can be asked beyond the means of its cells. */
+@Tag("ci")
 class SweepQuestionsTest {
 
     @TempDir
@@ -98,7 +99,6 @@ class SweepQuestionsTest {
         assertThat(cells.get(3)).startsWith("3,5,3s,").doesNotEndWith(",".repeat(5));
     }
 
-    @Tag("ci")
     @Test
     void eachCellGetsAsManySeedsAsItsPrecisionTakes() {
         Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");
@@ -111,7 +111,7 @@ class SweepQuestionsTest {
     }
 
     /** A process that is killed leaves rows up to anywhere, here up to the middle of the second cell. */
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aResumedSweepGivesEachCellTheSameSeeds() throws IOException {
         String[] words = {

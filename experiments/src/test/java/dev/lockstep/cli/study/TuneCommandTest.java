@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code tune} and {@code diagnose} on a small cluster far apart, whose window has room for one message. */
+@Tag("ci")
 class TuneCommandTest {
 
     private static final String NARROW = """
@@ -95,7 +96,6 @@ class TuneCommandTest {
         assertThat(output.err).contains("settings.max-wals must be a setting that preset=etcd models: heartbeat");
     }
 
-    @Tag("ci")
     @Test
     void theJournalTheSettingAndItsVerificationAreTold() throws IOException {
         Path report = folder.resolve("tune.md");
@@ -126,7 +126,7 @@ class TuneCommandTest {
                         "a better setting was found", "tune " + file + " --history none --maximize throughput --over=");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theSameSeedsGiveTheSameJournalForAnyNumberOfWorkers() {
         String one = run("tune", "--maximize=throughput", BATCH, WINDOW, "--seeds=1..2", "--json", "--parallel=1").out;
@@ -136,7 +136,7 @@ class TuneCommandTest {
                 .isEqualTo("RANKED");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theModelProposesASettingAndRanksTheParameters() throws IOException {
         Path report = folder.resolve("tune.md");
@@ -161,6 +161,7 @@ class TuneCommandTest {
                 .doesNotContain("matters");
     }
 
+    @Tag("full")
     @Test
     void whereTheDefaultsAreBestNothingGains() {
         Output output =

@@ -60,6 +60,7 @@ class BaselineComparisonTest {
         return Stream.iterate(1, first -> first + 3).limit(TRIES).map(first -> Seeds.range(first, first + 2));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("tries")
     void tenPercentMoreCpuIsCaughtAndUnchangedCodeIsNot(Seeds seeds) {

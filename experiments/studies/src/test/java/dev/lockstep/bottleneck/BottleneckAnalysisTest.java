@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each limit is planted in a small cluster, and the analysis must name it and no other. */
+@Tag("ci")
 class BottleneckAnalysisTest {
 
     private static final String SLOW_CPU = "costs={receiveMessage: 400us, receiveByteNanos: 1, sendMessage: 400us,"
@@ -76,7 +77,7 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("memory", diagnosis);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void applyingOnTheMainThreadIsTheLimitAlthoughEveryCpuIsHalfIdle() {
         Diagnosis diagnosis = diagnose(raft("costs.apply=2ms", "workload.closedLoop.outstanding=10"));
@@ -86,7 +87,7 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "workerThreads=true").meanGain()).isGreaterThan(0.5);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void onlyFasterApplyingRelievesASaturatedApplyThread() {
         Diagnosis diagnosis = diagnose(raft(
@@ -139,7 +140,7 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "disks").effect()).isEqualTo(Effect.NOTHING);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aSlowNetworkCardIsTheLimit() {
         Diagnosis diagnosis = diagnose(raft(
@@ -151,7 +152,6 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "cards").meanGain()).isBetween(0.8, 1.2);
     }
 
-    @Tag("ci")
     @Test
     void aSlowDiskIsTheLimit() {
         Diagnosis diagnosis = diagnose(raft("disk.fsync=8ms", "workload.closedLoop.outstanding=10"));
@@ -170,7 +170,7 @@ class BottleneckAnalysisTest {
                 .isEqualTo(Optional.of(List.of("options.replication.parallelDiskWrite=true")));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aNarrowWindowIsTheLimit() {
         Diagnosis diagnosis = diagnose(raft(
@@ -183,7 +183,7 @@ class BottleneckAnalysisTest {
         assertThat(suspects(diagnosis)).containsExactly("window");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void smallBatchesAreTheLimit() {
         Diagnosis diagnosis = diagnose(raft("disk.fsync=5ms", "options.replication.maxBatchEntries=1", SLOW_CPU));
@@ -191,7 +191,7 @@ class BottleneckAnalysisTest {
         assertThat(diagnosis.advice().map(Tried::limit)).isEqualTo(Optional.of("batch size"));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void tightTimeoutsAreTheLimit() {
         Diagnosis diagnosis = diagnose(raft(
@@ -213,7 +213,7 @@ class BottleneckAnalysisTest {
         assertThat(suspects(diagnosis)).isEmpty();
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void anOverloadedSystemIsSaidToBeSoAndItsLimitIsNamed() {
         Diagnosis diagnosis = diagnose(
@@ -223,7 +223,6 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("CPU", diagnosis);
     }
 
-    @Tag("ci")
     @Test
     void whereEverybodyGetsWhatTheyAskForLatencyCounts() {
         // in a shorter run, too few requests separate the p99 from a cliff
@@ -233,7 +232,6 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("loss", diagnosis);
     }
 
-    @Tag("ci")
     @Test
     void faultsAreWeighedByTakingThemAway() {
         Diagnosis diagnosis = diagnose(raft(
@@ -241,7 +239,7 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("faults", diagnosis);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void pbftTellsItsWindowAndItsBatches() {
         Scenario narrow = ScenarioTree.of(Scenario.builder("pbft").build())
@@ -260,7 +258,7 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "concurrentBatches=4").effect()).isEqualTo(Effect.HELPED);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theDiagnosisIsTheSameForAnyNumberOfWorkers() {
         Scenario scenario = raft("duration=2s", "workload.closedLoop.outstanding=1");

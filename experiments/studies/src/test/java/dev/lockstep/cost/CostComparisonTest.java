@@ -43,7 +43,7 @@ class CostComparisonTest {
         return alarms;
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void unchangedCodeHardlyEverAlarmsAndTenPercentMoreIsCaught() {
         // the medians of five differ by 2 % x 1.25 x sqrt(2 / 5) = 1.5 % in the mean square: 5 % is 3.3 of these away

@@ -47,6 +47,7 @@ class ControllersInStudiesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aCustomControllerMayScaleTheLoadOfEveryGeneratedRun() {
         Scenario base = raft().toBuilder()
                 .controller(ControllerConfig.custom(Duration.ofSeconds(1), (window, controls) -> {

@@ -56,6 +56,7 @@ class UserScenariosTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("files")
     void explorationRaisesNoFalseAlarmAndDecidesLiveness(String name) throws IOException {

@@ -9,8 +9,10 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class GrowthPlanTest {
 
     private static final Duration UNLIMITED = Duration.ofDays(1);

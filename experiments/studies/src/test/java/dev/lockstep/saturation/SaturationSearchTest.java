@@ -108,6 +108,7 @@ class SaturationSearchTest {
         assertThat(told).hasValue(toldBefore);
     }
 
+    @Tag("full")
     @Test
     void aCurveOnACoarseLatticeHasEachLoadOnce() {
         Saturation result = search(shortQueue(), 2, 0.5, "steady.mean<5ms");
@@ -118,12 +119,14 @@ class SaturationSearchTest {
         assertThat(result.curve()).hasSizeBetween(3, LoadCurve.POINTS - 1);
     }
 
+    @Tag("full")
     @Test
     void theResultIsTheSameForAnyNumberOfWorkers() {
         assertThat(search(shortQueue(), 3, "steady.p99<20ms").seeds())
                 .isEqualTo(search(shortQueue(), 1, "steady.p99<20ms").seeds());
     }
 
+    @Tag("full")
     @Test
     void aBoundThatNothingKeepsOrNothingBreaksGivesNoRate() {
         Saturation never = search(shortQueue(), 2, "latency.max<1us");

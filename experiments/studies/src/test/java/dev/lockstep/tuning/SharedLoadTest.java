@@ -11,8 +11,10 @@ import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class SharedLoadTest {
     private static final ScenarioTree FILE = ScenarioTree.parse("{protocol: pbft, nodes: 10, duration: 1100ms}");
 

@@ -138,6 +138,7 @@ class MavenResolverTest {
     /** Maven's plugin comes from the local repository of this build, so that the test needs no network. */
     @Test
     @Tag("slow")
+    @Tag("full")
     void mavenResolvesRuntimeDependenciesWithTheUsersSettings() throws IOException {
         Path plugins =
                 Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));

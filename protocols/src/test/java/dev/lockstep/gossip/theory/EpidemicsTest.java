@@ -22,7 +22,7 @@ class EpidemicsTest {
         assertThat(RoundsToAll.expected(3, Exchange.PUSH_PULL)).isCloseTo(1.5, within(1e-12));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void roundsToAllAmongAThousandAreAsPublished() {
         assertThat(RoundsToAll.expected(1_000, Exchange.PUSH)).isCloseTo(18.06, within(0.1));
@@ -30,6 +30,7 @@ class EpidemicsTest {
         assertThat(RoundsToAll.expected(1_000, Exchange.PUSH_PULL)).isCloseTo(9.15, within(0.1));
     }
 
+    @Tag("ci")
     @Test
     void theChainLiesAConstantAbovePittelsTerms() {
         double small = RoundsToAll.expected(100, Exchange.PUSH) - Epidemics.pittelPushRounds(100);
@@ -76,6 +77,7 @@ class EpidemicsTest {
         assertThat(RoundsToAll.chanceOfMore(3, Exchange.PUSH_PULL, 2)).isZero();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Exchange.class)
     void theBoundOfRoundsHoldsForTheExactChain(Exchange exchange) {

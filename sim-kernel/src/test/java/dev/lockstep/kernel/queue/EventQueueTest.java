@@ -69,6 +69,7 @@ class EventQueueTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void aLargeSetOfPendingEventsComesInOrder(Increments increments) {

@@ -52,6 +52,7 @@ class ClusterMemoryTest {
 
     /** If a protocol has become smaller, lower the bounds in its {@code sizing} method. */
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -119,6 +119,7 @@ class ParallelRunTest {
         return new Run(run);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = {"RAFT_GROUPS", "RAFT_OBSERVERS", "PBFT_OBSERVERS"})
     void checksGiveTheSameResultWithSharedAndWithSeparateTablesOfOperations(Kind kind) {
@@ -129,6 +130,7 @@ class ParallelRunTest {
         assertThat(outcome(eager(scenario, 1, 2))).isEqualTo(outcome(separate));
     }
 
+    @Tag("ci")
     @Test
     void windowsAreTheSameOnAnyThreadsAndDoNotChangeTheRun() {
         Scenario scenario = Scenario.fromYaml(Kind.RAFT_GROUPS.yaml);
@@ -202,7 +204,7 @@ class ParallelRunTest {
         }
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void checkpointsDoNotDependOnThreads() {
         Scenario scenario = Scenario.fromYaml(
@@ -252,6 +254,7 @@ class ParallelRunTest {
         assertThat(result.at("/violations/0/invariant").asText()).isEqualTo("event-limit");
     }
 
+    @Tag("ci")
     @Test
     void aCallbackThatNeverReturnsIsStoppedOnAnyThread() {
         // loads the classes outside the budget

@@ -16,11 +16,13 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs no simulation. */
+@Tag("ci")
 class OptionEdgesTest {
 
     private static final Scenario RAFT = StartingPoint.of("raft");

@@ -25,10 +25,12 @@ import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 final class RecordedRoundsTest {
 
     private static Observer responses(List<String> into) {
