@@ -64,9 +64,11 @@ final class HelpTopics {
     }
 
     private List<String> describe(ListCommand.Topic topic, ListCommand.Item item) {
+        if (topic != ListCommand.Topic.PROTOCOLS) {
+            return List.of(item.description());
+        }
         List<String> names = fields.values().stream()
-                .filter(field ->
-                        topic == ListCommand.Topic.PROTOCOLS && field.protocol().equals(item.name()))
+                .filter(field -> field.protocol().equals(item.name()))
                 .map(field -> field.path().get(0))
                 .distinct()
                 .toList();
