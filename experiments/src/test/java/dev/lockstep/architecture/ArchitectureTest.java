@@ -5,36 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.check.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 
 /** Holds all modules to the {@link Architecture}, and shows on planted packages that each of its rules can fail. */
 @Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
 
     private static final String PLANTED = "dev.lockstep.architecture.planted";
 
-    static final JavaClasses OUR_CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("dev.lockstep");
     private static final JavaClasses PLANTED_CLASSES = new ClassFileImporter().importPackages(PLANTED);
 
+    private JavaClasses ourClasses = MainClasses.load();
     private final Architecture ours = new Architecture("dev.lockstep");
     private final Architecture planted = new Architecture(PLANTED);
+
+    /** JUnit keeps the instance of a class with dynamic tests. */
+    @AfterAll
+    void releaseClasses() {
+        ourClasses = null;
+    }
 
     @TestFactory
     Stream<DynamicTest> dependenciesFollowTheArrowsOfTheDesign() {
         return Stream.concat(ours.arrows().stream(), ours.subpackages().stream())
-                .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(OUR_CLASSES)));
+                .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(ourClasses)));
     }
 
     /** Without a count of its own, a check can pass although nothing in the run could have violated it. */
@@ -43,7 +49,7 @@ class ArchitectureTest {
         // the parts of raft-safety and pbft-safety are counted by the whole
         List<String> parts = List.of("RaftInvariant", "PbftInvariant");
 
-        assertThat(OUR_CLASSES.stream().filter(type -> type.isAssignableTo(Invariant.class) && !type.isInterface()))
+        assertThat(ourClasses.stream().filter(type -> type.isAssignableTo(Invariant.class) && !type.isInterface()))
                 .hasSizeGreaterThan(30)
                 .filteredOn(type -> type.getClassHierarchy().stream()
                         .noneMatch(owner -> parts.contains(owner.getSimpleName())
@@ -64,29 +70,29 @@ class ArchitectureTest {
                         ours.noPublicArrays(),
                         ours.everyPackageIsNullMarked(),
                         ours.classesAreFinal())
-                .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(OUR_CLASSES)));
+                .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(ourClasses)));
     }
 
     @Test
     void theSubpackagesOfScenarioDependOnEachOtherOneWay() {
         ours.layers("scenario", List.of("faults", "syntax", "liveness", "checks", "results", "engine"))
-                .check(OUR_CLASSES);
+                .check(ourClasses);
     }
 
     @Test
     void theScenarioModelDoesNotDependOnItsExecution() {
         ours.onlyFacadesExecuteScenarios(List.of("Run", "Runner", "RealRun", "Prediction", "RealResult"))
-                .check(OUR_CLASSES);
+                .check(ourClasses);
 
         assertThat(ours.onlyFacadesExecuteScenarios(List.of("Run"))
-                        .evaluate(OUR_CLASSES)
+                        .evaluate(ourClasses)
                         .hasViolation())
                 .isTrue();
     }
 
     @Test
     void theClassesOfAllModulesAreSeen() {
-        assertThat(OUR_CLASSES.stream().map(JavaClass::getPackageName).distinct())
+        assertThat(ourClasses.stream().map(JavaClass::getPackageName).distinct())
                 .contains("dev.lockstep.kernel", "dev.lockstep.network", "dev.lockstep.raft", "dev.lockstep.cli");
     }
 
@@ -94,7 +100,7 @@ class ArchitectureTest {
     void aClassThatNeedsJqwikIsFoundOutsideOfPropertyTests() {
         ArchRule rule = new Architecture("elsewhere").jqwikIsOptional();
 
-        assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
+        assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("LockstepDomain"));
     }
 
@@ -133,7 +139,7 @@ class ArchitectureTest {
         ArchRule rule =
                 ours.layers("explore", List.of("guided", "generate", "enumerate", "store", "rounds", "exhaustive"));
 
-        assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
+        assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("explore.guided.") && line.contains("explore.generate."));
     }
 
@@ -143,7 +149,7 @@ class ArchitectureTest {
         Collections.swap(layers, layers.indexOf("net.guest"), layers.indexOf("net"));
 
         assertThat(ours.layers("threads", layers)
-                        .evaluate(OUR_CLASSES)
+                        .evaluate(ourClasses)
                         .getFailureReport()
                         .getDetails())
                 .isNotEmpty()
@@ -161,7 +167,7 @@ class ArchitectureTest {
     void aSubpackageWithoutALayerIsFound() {
         ArchRule rule = ours.layers("explore", List.of("generate", "enumerate", "store", "rounds", "guided"));
 
-        assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
+        assertThat(rule.evaluate(ourClasses).getFailureReport().getDetails())
                 .isNotEmpty()
                 .allMatch(line -> line.contains("explore.exhaustive."));
     }

@@ -79,7 +79,7 @@ class FileAccessTest {
 
     @Test
     void onlyTheResolversOpenTheFilesOfAScenario() {
-        assertThat(classesWithAccess(ArchitectureTest.OUR_CLASSES)).isSubsetOf(RESOLVERS);
+        assertThat(classesWithAccess(MainClasses.load())).isSubsetOf(RESOLVERS);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * Every {@link Wrapper} on the class path forwards every method of its interface. A forgotten default method compiles, and
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * a class, their bytecode must contain the call.
  */
 @Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForwardingTest {
 
     /** Default methods that only call others of their interface. Forwarding them would bypass the wrapper. */
@@ -118,15 +120,15 @@ class ForwardingTest {
 
     private record Exemption(String pattern, String reason) {}
 
-    private static final List<Wrapper> WRAPPERS = ArchitectureTest.OUR_CLASSES.stream()
+    private final List<Wrapper> ourWrappers = MainClasses.load().stream()
             .flatMap(type -> Wrapper.of(type).stream())
             .toList();
-    private static final List<String> PROBLEMS = problems(WRAPPERS);
+    private final List<String> ourProblems = problems(ourWrappers);
 
     @Test
     void everyWrapperForwardsEveryMethod() {
 
-        assertThat(PROBLEMS)
+        assertThat(ourProblems)
                 .filteredOn(problem -> EXEMPTIONS.stream().noneMatch(exemption -> problem.matches(exemption.pattern())))
                 .isEmpty();
     }
@@ -134,13 +136,14 @@ class ForwardingTest {
     @Test
     void everyExemptionIsStillNeeded() {
         assertThat(EXEMPTIONS)
-                .filteredOn(exemption -> PROBLEMS.stream().noneMatch(problem -> problem.matches(exemption.pattern())))
+                .filteredOn(
+                        exemption -> ourProblems.stream().noneMatch(problem -> problem.matches(exemption.pattern())))
                 .isEmpty();
     }
 
     @Test
     void wrappersAreFoundHoweverTheyHoldTheirDelegate() {
-        assertThat(WRAPPERS)
+        assertThat(ourWrappers)
                 .extracting(Wrapper::name)
                 .contains(
                         "GroupedProtocol",

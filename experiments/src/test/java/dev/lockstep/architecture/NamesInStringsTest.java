@@ -3,6 +3,7 @@ package dev.lockstep.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +29,12 @@ class NamesInStringsTest {
     private static final String JFR_EVENT = "dev.lockstep.MeasuringEnded";
     private static final String MODULE = "dev.lockstep.version";
 
+    private final JavaClasses ourClasses = MainClasses.load();
+
     @Test
     void everyNameResolves() throws IOException {
         Map<String, String> userByName = new TreeMap<>();
-        for (JavaClass type : ArchitectureTest.OUR_CLASSES) {
+        for (JavaClass type : ourClasses) {
             unresolvedNames(type.getName()).forEach(name -> userByName.put(name, type.getName()));
         }
 
@@ -48,7 +51,7 @@ class NamesInStringsTest {
                         "dev.lockstep.moved");
     }
 
-    private static List<String> unresolvedNames(String className) throws IOException {
+    private List<String> unresolvedNames(String className) throws IOException {
         return strings(new ClassReader(className)).stream()
                 .flatMap(string -> NAME.matcher(string.replace("\\.", ".")).results())
                 .map(MatchResult::group)
@@ -68,12 +71,12 @@ class NamesInStringsTest {
         return strings;
     }
 
-    private static boolean resolves(String name) {
+    private boolean resolves(String name) {
         if (name.contains("/") && name.contains(".")) {
             return ClassLoader.getSystemResource(name) != null;
         }
         String dotted = name.replace('/', '.');
-        return ArchitectureTest.OUR_CLASSES.contain(dotted) || ArchitectureTest.OUR_CLASSES.containPackage(dotted);
+        return ourClasses.contain(dotted) || ourClasses.containPackage(dotted);
     }
 
     static final class Planted {
