@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.workload.Workloads;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,17 +32,18 @@ class StudyTest {
         assertThat(page)
                 .content()
                 .doesNotContain("<b>flat")
-                .containsSubsequence(
+                // containsSubsequence takes quadratic time, and the page has a megabyte of script
+                .containsPattern(String.join(
+                        "(?s:.*?)",
                         "all results passed",
                         "&lt;b&gt;flat",
                         "<h2>Latency",
                         "data-chart",
                         ">violations<",
                         "<h2>Checks",
-                        "StudyTest.thePageHas");
+                        "StudyTest\\.thePageHas"));
     }
 
-    @Tag("ci")
     @Test
     void theWorstVerdictLeadsAndItsConclusionIsMarked() {
         Path page = directory.resolve("study.md");
