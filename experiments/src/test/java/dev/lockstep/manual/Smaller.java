@@ -14,14 +14,8 @@ final class Smaller {
     private static final List<Change> CHANGES = List.of(
             new Change("", "--trials \\d+", "--trials 1"),
             new Change("", "--seeds 1\\.\\.\\d+", "--seeds 1..2"),
-            new Change("sweep .* --until ", "--seeds 1..2", "--seeds 1..30"),
-            new Change("sweep .* --until ", "duration=8s", "duration=6s"),
-            new Change("", "nodes=5,101,1001", "nodes=3,5"),
-            new Change("", "nodes=4,7,16,31,64", "nodes=4,5"),
             new Change("", "nodes=3,5(,7)? --set network.loss=0,0.01,0.05", "nodes=3,5 --set network.loss=0,0.01"),
-            new Change("", "nodes=1001", "nodes=21"),
             new Change("", "duration=[23]0s", "duration=6s"),
-            new Change("", "arrivals=10000000", "arrivals=2000"),
             new Change(
                     "run raft-across-regions$",
                     "$",
@@ -31,32 +25,24 @@ final class Smaller {
             new Change("run raft-across-regions --report", "$", " --set faults=[] --set duration=6s"),
             new Change("compare adaptive.yaml", "--seeds 101..300", "--seeds 1..2"),
             new Change("run three-regions", "$", " --set workload.openLoop.rate=50"),
-            new Change("compare raft-across-regions --arm protocol", "$", " --set duration=6s --seeds 1..2"),
             new Change("run queueing --set experiment.laws", "$", " --set experiment.arrivals=2000"),
             new Change("run queueing --set experiment.loads", "$", " --set experiment.arrivals=2000"),
-            new Change(
-                    "run raft-groups",
-                    "$",
-                    " --set groups=4 --set nodes=20 --set clients=4 --set workload.openLoop.rate=400"),
             new Change(
                     "run rolling-restart.yaml",
                     "$",
                     " --set groups=10 --set nodes=30 --set clients=10 --set workload.openLoop.rate=10"),
             new Change(
-                    "(run|compare) hot-range",
+                    "run hot-range",
                     "$",
                     " --set groups=10 --set nodes=30 --set clients=10 --set workload.openLoop.rate=100 --set duration=14s"),
             new Change("(run|sweep) raft-daily-load", "$", " --set duration=5s"),
             new Change("run raft-untuned", "duration=2m", "duration=8s"),
-            new Change("run gossip-at-scale", "$", " --set nodes=1000"),
             new Change(
                     "run gossip-lifeguard",
                     "$",
                     " --set nodes=10 --set duration=20s --set experiment.stalled=[2] --set experiment.stallLasts=[8s]"),
-            new Change("run gossip-rumor", "$", " --trials 1"),
             new Change("run gossip-swim$", "$", " --trials 1 --set experiment.largest=10 --set experiment.members=40"),
             new Change("run raft-(figure16|split-votes)$", "$", " --trials 1"),
-            new Change("run gossip-broadcast-compare", "$", " --trials 1 --set nodes=20"),
             new Change(
                     "run raft-throughput",
                     "$",
