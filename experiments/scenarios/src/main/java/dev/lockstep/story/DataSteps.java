@@ -242,7 +242,10 @@ final class DataSteps {
                     : " from " + copy.file.pathAfter(removed.event.event()) + syncOf(copy.written);
             String rest = others.isEmpty()
                     ? "; none of its other files holds the value"
-                    : "; " + others.get(0) + " still holds it";
+                    : "; " + others.get(0)
+                            + (others.get(0).equals(copy.file.pathAfter(removed.event.event()))
+                                    ? " holds another copy afterwards"
+                                    : " still holds it");
             add(
                     rank,
                     removed.event,

@@ -92,6 +92,13 @@ final class DataTimelineTest {
     }
 
     @Test
+    void aFileThatIsRewrittenInPlaceHoldsAnotherCopy() {
+        assertThat(timeline(record("rewrites")))
+                .contains("/value holds another copy afterwards")
+                .doesNotContain("still holds");
+    }
+
+    @Test
     void aStoreIntoAMappedFileIsFoundWithoutAStack() {
         assertThat(timeline(record("mapped")))
                 .contains("stores \"<b>1\" in /value (synced at", "truncates /value")
