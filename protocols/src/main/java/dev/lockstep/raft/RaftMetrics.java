@@ -54,7 +54,7 @@ final class RaftMetrics {
                     .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
             Metric.seconds(
                             "leaderlessSeconds",
-                            "Total time from the crash, step-down or replacement of a leader to the first commit of the next.")
+                            "Total time from the crash, step-down or replacement of a leader that has committed to the first commit of the next.")
                     .lowerIsBetter()
                     .absentWhen("nothing was committed"),
             Metric.seconds("longestLeaderlessSeconds", "Longest period without a leader.")
