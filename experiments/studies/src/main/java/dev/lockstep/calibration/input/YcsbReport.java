@@ -74,6 +74,9 @@ record YcsbReport(Command command, YcsbSummary summary, ClusterState cluster, Me
         } else if (isSerializable() && summary.count("READ") > 0 && summary.count("UPDATE|INSERT") > 0) {
             reason = "a mix of writes and serializable reads is not modeled";
         } else {
+            if (summary.statedRequests() == 0) {
+                collector.warn(source(), "the report has no total; assumed that it lists every type of operation");
+            }
             return true;
         }
         collector.warn(source(), "not used, because " + reason);

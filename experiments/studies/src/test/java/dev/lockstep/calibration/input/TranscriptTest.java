@@ -212,6 +212,7 @@ final class TranscriptTest {
                 """;
 
         assertThat(shapes(parse(text))).containsExactly("3 SERIALIZABLE ALL 3 1000");
+        assertThat(parse(text).warnings()).anyMatch(warning -> warning.contains("has no total"));
         assertUnused(text + "UPDATE - Takes(s): 2.0, Count: 9\n", "serializable reads");
         assertRejected(text + "READ - Takes(s): 1.0, Count: 9\n", "its own command");
     }
