@@ -17,7 +17,7 @@ record Report(boolean failed, String text, boolean hasVerdict) {
         return new Report(false, text, false);
     }
 
-    /** Asserts that there was no failure. Without a verdict that shows nothing, so the test is skipped. */
+    /** Asserts that there was no failure. The test is skipped if there was no verdict. */
     void assertNoAlarm() {
         assertThat(failed).as(text).isFalse();
         assumeTrue(hasVerdict, text);

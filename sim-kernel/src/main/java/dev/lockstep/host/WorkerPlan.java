@@ -41,7 +41,7 @@ public interface WorkerPlan {
         @Internal
         Optional<WorkerPlan> workers(Record options);
 
-        /** Returns the type of message that stands for an acknowledgment of the transport. No thread pays for sending it. */
+        /** Returns the type of message that stands for an acknowledgment of the transport. Sending it can be free. */
         @Internal
         Class<? extends Message> transportAcknowledgment();
     }

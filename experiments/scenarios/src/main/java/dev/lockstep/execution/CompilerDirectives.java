@@ -40,7 +40,7 @@ public final class CompilerDirectives {
     private static final String BOUNDARIES = """
             *.dispatch* *.handleMessage *.handleTimer *.serve* *.perform *.finish *.arrive* *.schedule* *.input
             *.send* *.emit *.setTimer *.sync *.transmit* *.carry *.pass *.sample* *.operation *.invoke*
-            kernel/queue/EventQueue.add kernel/queue/EventQueue.poll* kernel/queue/SortedRun.fill kernel/Prefetcher.*
+            kernel/queue/EventQueue.add  kernel/queue/SortedRun.fill kernel/Prefetcher.*
             *.receive *.timeout *.on* *.advance *.apply *.execute* *.respond* *.append *.commitTo *.slice *.store
             *.propose *.isMajority *.checkState *.contentHash
             *.publish *.observe *.follow* *.checkEvent *.complete* *.ended *.record *.step *.update *.explains*

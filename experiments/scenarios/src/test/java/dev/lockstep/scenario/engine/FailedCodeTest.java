@@ -76,21 +76,27 @@ class FailedCodeTest {
     @ParameterizedTest
     @CsvSource({"BUSY, spin", "WAITING, await", "DELEGATING, spin"})
     @Timeout(30)
-    void isStoppedInTheMethodThatUsesItsBudgetUp(Bug bug, String method) {
+    void isStoppedInTheMethodThatUsesItsBudgetUpAndRepeats(Bug bug, String method) {
+        RunResult result = runInPlantedTime(bug);
+
+        assertThat(result.violations()).singleElement().satisfies(violation -> {
+            assertThat(violation.invariant()).isEqualTo("node-failed");
+            assertThat(violation.detail())
+                    .contains(", receiving a message, does not return: it is in dev.lockstep.scenario.FaultyProtocol."
+                            + method + ", called by ");
+        });
+        assertThat(runInPlantedTime(bug).fingerprint()).isEqualTo(result.fingerprint());
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    private static RunResult runInPlantedTime(Bug bug) {
         Run run = Runner.prepare(scenario(bug), 5);
         NodeCallbacks callbacks =
                 new NodeCallbacks(run.simulation(), run.scenario().cluster());
-
         try (CallbackWatchdog unused =
                 CallbackWatchdog.start(callbacks, Duration.ofMillis(100), stuck -> {}, new PlantedTime())) {
-            assertThat(run.execute(ProgressListener.NONE).violations())
-                    .singleElement()
-                    .extracting(Violation::detail)
-                    .asString()
-                    .contains(", receiving a message, does not return: it is in dev.lockstep.scenario.FaultyProtocol."
-                            + method + ", called by ");
+            return run.execute(ProgressListener.NONE);
         }
-        assertThat(Thread.interrupted()).isFalse();
     }
 
     /** Only the planted methods compute or wait, however long a thread takes to reach them. */
