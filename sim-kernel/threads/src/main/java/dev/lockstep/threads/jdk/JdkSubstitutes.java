@@ -14,7 +14,7 @@ import dev.lockstep.threads.scheduler.GuestVirtualThreads;
 import dev.lockstep.threads.scheduler.NativeCode;
 import java.util.List;
 
-/** Lists the classes with substitution annotations in this package, its subpackage and the scheduler, except those that the loader adds itself. */
+/** Lists the classes with substitution annotations in this package, its subpackage and the scheduler, except those listed elsewhere. */
 public final class JdkSubstitutes {
     /** The substitute classes. Their nested classes are scanned too. */
     public static final List<Class<?>> CLASSES = List.of(
