@@ -12,6 +12,7 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
@@ -64,18 +65,23 @@ final class ExploredSpace {
     /** Returns the scenarios of a parameter: runs of exploration where possible, and otherwise bounded ones. */
     static Arbitrary<Scenario> scenarios(Simulated simulated, @Nullable RunningProperty property) {
         ScenarioSpace space = ScenarioSpace.of(simulated);
-        GeneratedArbitrary<Scenario> bounded = space.scenarios();
         if (property == null) {
-            return bounded;
+            return space.scenarios();
+        } else if (space.simplest().runtimeRevision() != null) {
+            return scenarios(simulated, space, property);
+        } else if (property.revision() < RuntimeRevision.LATEST) {
+            ScenarioSpace earlier = space.inRevision(property.revision());
+            // the first execution had the runs of exploration, so they are no omission
+            return RuntimeFeature.EXPLORING_PROPERTIES.isIn(property.revision())
+                    ? scenarios(simulated, earlier, property)
+                    : earlier.scenarios();
         }
-        GeneratedArbitrary<Scenario> all = scenarios(simulated, space, bounded, property);
-        return space.simplest().runtimeRevision() == null
-                ? property.repeatedSeed().watch(all)
-                : all;
+        return property.repeatedSeed().watch(scenarios(simulated, space, property));
     }
 
     private static GeneratedArbitrary<Scenario> scenarios(
-            Simulated simulated, ScenarioSpace space, GeneratedArbitrary<Scenario> bounded, RunningProperty property) {
+            Simulated simulated, ScenarioSpace space, RunningProperty property) {
+        GeneratedArbitrary<Scenario> bounded = space.scenarios();
         Optional<Set<String>> written = property.writtenAttributes(simulated);
         String obstacle = written.isEmpty()
                 ? "the class file has no @Simulated directly on a Scenario parameter"

@@ -62,11 +62,11 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
         } finally {
             running.remove(context.targetMethod());
         }
-        return current.reporting(() -> report(context, owner, result));
+        return current.reporting(() -> report(context, current, result));
     }
 
     private static PropertyExecutionResult report(
-            PropertyLifecycleContext context, String owner, PropertyExecutionResult result) {
+            PropertyLifecycleContext context, RunningProperty property, PropertyExecutionResult result) {
         if (result.status() != PropertyExecutionResult.Status.FAILED
                 || result.throwable().isEmpty()) {
             return result;
@@ -79,7 +79,7 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
         if (runs.isEmpty() && clusters.isEmpty() && !hasGeneratedValue) {
             return result;
         }
-        FailureReport report = new FailureReport(owner, result);
+        FailureReport report = new FailureReport(property.name(), property.revision(), result);
         if (!runs.isEmpty()) {
             List<TriedRun> original = result.originalSample()
                     .flatMap(FalsifiedSample::falsifyingError)

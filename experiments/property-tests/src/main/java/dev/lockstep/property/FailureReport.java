@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Iterables;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
@@ -16,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import net.jqwik.api.lifecycle.FalsifiedSample;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.state.ActionChain;
@@ -33,8 +36,10 @@ final class FailureReport {
     private static final int EARLY_LINES = 2;
 
     private static final String SAMPLE = "sample   ";
+    private static final String FILE = "report.txt";
 
     private final String property;
+    private final int revision;
     private final PropertyExecutionResult result;
     private Throwable failure;
     private final Path directory;
@@ -44,8 +49,9 @@ final class FailureReport {
     private int earlyLines;
     private String shrunkTitle = "Shrunk sample";
 
-    FailureReport(String property, PropertyExecutionResult result) {
+    FailureReport(String property, int revision, PropertyExecutionResult result) {
         this.property = property;
+        this.revision = revision;
         this.result = result;
         failure = result.throwable().orElseThrow();
         directory = directory(property);
@@ -65,6 +71,23 @@ final class FailureReport {
 
     static Path directory(String property) {
         return Capsule.defaultDirectory().resolve(FileNames.of("", property, ""));
+    }
+
+    /** Returns the revision in which a property failed with this seed, if its last report says so. */
+    static Optional<Integer> savedRevision(String property, String seed) {
+        try {
+            List<String> lines = Files.readAllLines(directory(property).resolve(FILE));
+            return IntStream.rangeClosed(RuntimeRevision.FIRST, RuntimeRevision.LATEST)
+                    .boxed()
+                    .filter(revision -> lines.contains(origin(seed, revision)))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String origin(String seed, int revision) {
+        return "jqwik    seed " + seed + ", default runtime revision " + revision;
     }
 
     private static String summary(Object value) {
@@ -119,7 +142,7 @@ final class FailureReport {
 
     /** Writes and prints the report, and returns the result for jqwik. Abridges nothing if the file cannot be written. */
     PropertyExecutionResult publish(Class<?> testClass) {
-        Path file = directory.resolve("report.txt");
+        Path file = directory.resolve(FILE);
         try {
             Files.createDirectories(directory);
             Files.write(file, fullText().getBytes(StandardCharsets.UTF_8));
@@ -142,12 +165,13 @@ final class FailureReport {
         return property + " failed in try " + result.countTries()
                 + result.seed()
                         .map(seed -> " of @Property(seed = \"" + seed + "\")")
-                        .orElse("");
+                        .orElse("") + (revision < RuntimeRevision.LATEST ? " with runtimeRevision=" + revision : "");
     }
 
     private String fullText() {
         List<String> lines = new ArrayList<>();
         Iterables.addAll(lines, Iterables.concat(List.of(heading()), counterexample, trace, links));
+        result.seed().ifPresent(seed -> lines.add(origin(seed, revision)));
         lines.add("\n" + Throwables.getStackTraceAsString(failure));
         result.shrunkSample().ifPresent(sample -> addSample(lines, shrunkTitle, sample));
         result.originalSample().ifPresent(sample -> addSample(lines, "Original sample", sample));

@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
 import java.util.Optional;
 
@@ -8,6 +9,9 @@ import java.util.Optional;
  * identifies its release, so a pass may say nothing about the failure for which they were saved.
  */
 final class RepeatedSeed {
+
+    /** The last revision whose failure reports do not name it. */
+    private static final int UNRECORDED_REVISION = 5;
 
     /** Regenerates a stored sample. jqwik's API does not show that there is one. */
     private static final String REGENERATOR = "net.jqwik.engine.execution.GenerationInfo";
@@ -18,23 +22,29 @@ final class RepeatedSeed {
     /** Returns the same scenarios, which must be those of the latest revision. */
     GeneratedArbitrary<Scenario> watch(GeneratedArbitrary<Scenario> scenarios) {
         dependsOnRelease = true;
-        return new GeneratedArbitrary<>(
-                random -> {
-                    isStored |= StackWalker.getInstance()
-                            .walk(frames -> frames.anyMatch(
-                                    frame -> frame.getClassName().equals(REGENERATOR)));
-                    return scenarios.generate().apply(random);
-                },
-                scenarios.edges(),
-                scenarios.simplifiers());
+        // edge cases are not generated, but every value gets a simplifier
+        return new GeneratedArbitrary<>(scenarios.generate(), scenarios.edges(), scenario -> {
+            isStored |= StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getClassName().equals(REGENERATOR)));
+            return scenarios.simplifiers().apply(scenario);
+        });
+    }
+
+    /** Returns the earlier revision in which the property's stored sample may have failed, if it has such a sample. */
+    Optional<Integer> earlierRevision(String property, String seed) {
+        return isStored
+                ? Optional.of(FailureReport.savedRevision(property, seed).orElse(UNRECORDED_REVISION))
+                        .filter(revision -> revision < RuntimeRevision.LATEST)
+                : Optional.empty();
     }
 
     /** Returns the note for a property that has passed, if it needs one. */
     Optional<String> note(boolean hasFixedSeed) {
-        return dependsOnRelease && (hasFixedSeed || isStored)
-                ? Optional.of("note: if the " + (isStored ? "stored sample" : "seed")
-                        + " is from an earlier release, its runs were not repeated: add that release's revision to @Simulated,"
-                        + " such as set = \"runtimeRevision=5\"")
+        return dependsOnRelease && hasFixedSeed && !isStored
+                ? Optional.of(
+                        "note: if the seed is from an earlier release, its runs were not repeated: add that release's"
+                                + " revision to @Simulated, such as set = \"runtimeRevision=5\"")
                 : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.property;
 
 import com.google.common.collect.Sets;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
@@ -34,6 +35,7 @@ final class RunningProperty {
     private final ConsoleProgress progress;
     private final Omissions omissions = new Omissions();
     private final RepeatedSeed repeatedSeed = new RepeatedSeed();
+    private int revision = RuntimeRevision.LATEST;
     private int tries;
     private int excused;
     private @Nullable Path unshrunk;
@@ -65,6 +67,23 @@ final class RunningProperty {
         } finally {
             CURRENT.remove();
         }
+    }
+
+    /** Executes the tries again, with the scenarios of an earlier revision. */
+    PropertyExecutionResult repeat(PropertyExecutor property, int earlier) {
+        revision = earlier;
+        print(name + ": repeating with runtimeRevision=" + revision
+                + ", because jqwik's stored sample may be from an earlier release");
+        return property.execute();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the runtime revision of the scenarios that name none. */
+    int revision() {
+        return revision;
     }
 
     /** Returns the attributes that the parameters with this annotation, or their file, set; empty if that is unknown. */

@@ -2,6 +2,7 @@ package dev.lockstep.property;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.FaultCatalog;
 import dev.lockstep.explore.generate.ScenarioGenerator;
@@ -166,6 +167,31 @@ record ScenarioSpace(
         return ScenarioTree.options(
                 protocol.defaultOptions(),
                 set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
+    }
+
+    /** Returns this space in an earlier revision, or unchanged if it uses a feature which that revision lacks. */
+    ScenarioSpace inRevision(int revision) {
+        List<String> pinned = new ArrayList<>(set);
+        pinned.add("runtimeRevision=" + revision);
+        try {
+            FixedFields.in(simplest(), pinned);
+        } catch (InvalidInputException e) {
+            return this;
+        }
+        return new ScenarioSpace(
+                protocol,
+                sizes,
+                clients,
+                duration,
+                faults,
+                actions,
+                kinds,
+                orderings,
+                recovery,
+                linearizability,
+                liveness,
+                pinned,
+                file);
     }
 
     private List<Integer> distinctSizes() {

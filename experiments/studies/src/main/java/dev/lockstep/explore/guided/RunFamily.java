@@ -13,10 +13,10 @@ public enum RunFamily {
 
     /** Runs whose faults are paced by the progress of the cluster. */
     ROUNDS(3),
-    /** Runs with equivocation, and partitions that change with each round. They earn no yield, and get about three quarters of the budget. */
+    /** Runs with equivocation, and partitions that change with each round. They earn no yield, hence the high priority. */
     EQUIVOCATION(25),
 
-    /** Runs that test liveness several times, and prolong a stall. They earn no yield, and get about a third of the budget. */
+    /** Runs that test liveness several times, and prolong a stall. They earn no yield. */
     EPISODES(4);
 
     /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */

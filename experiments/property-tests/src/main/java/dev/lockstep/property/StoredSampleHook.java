@@ -1,0 +1,43 @@
+package dev.lockstep.property;
+
+import dev.lockstep.node.Internal;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+
+/**
+ * Repeats a passing property in the runtime revision of its stored sample, which jqwik would otherwise forget without having run it.
+ * jqwik finds the hook by {@link java.util.ServiceLoader}.
+ */
+@Internal
+public final class StoredSampleHook implements AroundPropertyHook {
+
+    /** For {@link java.util.ServiceLoader}. */
+    public StoredSampleHook() {}
+
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+
+    /** Runs innermost, because other hooks expect one execution. */
+    @Override
+    public int aroundPropertyProximity() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor executor) {
+        RunningProperty property = RunningProperty.current();
+        PropertyExecutionResult result = executor.execute();
+        if (property == null || result.status() != PropertyExecutionResult.Status.SUCCESSFUL) {
+            return result;
+        }
+        return result.seed()
+                .flatMap(seed -> property.repeatedSeed().earlierRevision(property.name(), seed))
+                .map(revision -> property.repeat(executor, revision))
+                .orElse(result);
+    }
+}
