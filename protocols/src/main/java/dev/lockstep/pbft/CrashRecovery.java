@@ -87,7 +87,13 @@ public final class CrashRecovery {
     }
 
     /** Represents the initial records on a disk. */
-    public record Preloaded(long storedBytes) implements StoredState {}
+    public record Preloaded(long storedBytes) implements StoredState {
+        /** Released seeds generate their triggers from a list of types that has this name. */
+        @Override
+        public String triggerType() {
+            return "Boolean";
+        }
+    }
 
     /**
      * Returns whether this is a restart of a replica that persists nothing. The marker written here serves only

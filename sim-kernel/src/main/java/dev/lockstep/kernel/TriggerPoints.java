@@ -4,6 +4,7 @@ import dev.lockstep.host.HostAction;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Envelope;
+import dev.lockstep.node.StoredState;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
@@ -32,7 +33,10 @@ final class TriggerPoints {
     /** Reports a point without a peer, using the simple class name of its subject, inside any envelope, as the type. */
     void reach(TriggerPoint point, Object subject, int node, long timeNanos) {
         Object named = subject instanceof Envelope envelope ? Envelope.open(envelope) : subject;
-        reach(point, named.getClass().getSimpleName(), subject, node, TriggerListener.NO_PEER, timeNanos);
+        String type = point == TriggerPoint.WRITE && named instanceof StoredState state
+                ? state.triggerType()
+                : named.getClass().getSimpleName();
+        reach(point, type, subject, node, TriggerListener.NO_PEER, timeNanos);
     }
 
     void followUp(HostAction action) {

@@ -9,4 +9,9 @@ public interface StoredState {
 
     /** Returns the disk space that the whole state occupies. */
     long storedBytes();
+
+    /** Returns the type by which a trigger matches the write of this value. */
+    default String triggerType() {
+        return getClass().getSimpleName();
+    }
 }

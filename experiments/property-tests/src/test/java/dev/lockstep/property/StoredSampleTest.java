@@ -3,6 +3,7 @@ package dev.lockstep.property;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
@@ -72,6 +73,17 @@ class StoredSampleTest {
 
         assertThat(run(scenario -> scenario.runtimeRevision() != null).failure())
                 .isEmpty();
+    }
+
+    @Test
+    void theStepsOfAPreloadedReplicaHaveTheirReleasedTypes() {
+        Scenario preloaded = Scenario.fromYaml(
+                "{protocol: pbft, runtimeRevision: 5, preload: {size: 1kB}, workload: {openLoop: {rate: 1}}, duration: 2s}");
+
+        assertThat(PilotRuns.stepCounts(random -> preloaded).keySet())
+                .extracting(StepType::name)
+                .contains("Boolean")
+                .doesNotContain("Preloaded");
     }
 
     private PropertyRun run(Predicate<Scenario> isBad) {
