@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The command line of one build of Lockstep, in a JVM of its own that executes one command after another. */
 final class Program implements AutoCloseable {
     private static final Path LOOP = Path.of("src/test/java/dev/lockstep/released/CommandLoop.java");
+    private static final Path JVM_CONFIG = Path.of("../.mvn/jvm.config");
 
     private static final int HUNG_MINUTES = 5;
 
@@ -35,16 +38,18 @@ final class Program implements AutoCloseable {
     Program(String classPath, Path directory) throws IOException {
         out = Files.createTempFile(directory, "out", ".txt");
         err = Files.createTempFile(directory, "err", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:ReservedCodeCacheSize=240m",
-                        "-cp",
-                        classPath,
-                        LOOP.toAbsolutePath().toString(),
-                        out.toString(),
-                        err.toString())
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseSerialGC",
+                "-XX:NewSize=256m",
+                "-XX:MetaspaceSize=256m"));
+        // it simulates for minutes, so it has the optimizing compiler, tuned as for users
+        Files.readAllLines(JVM_CONFIG).stream()
+                .filter(option -> option.matches("-XX:.*(Tier4|Inline|Loop).*"))
+                .forEach(command::add);
+        command.addAll(List.of("-cp", classPath, LOOP.toAbsolutePath().toString(), out.toString(), err.toString()));
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("LOCKSTEP_HISTORY", "none");

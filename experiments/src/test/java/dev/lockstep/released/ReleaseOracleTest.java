@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.metric.MetricRegistry;
@@ -16,18 +18,29 @@ import dev.lockstep.stored.Project;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,10 +60,10 @@ class ReleaseOracleTest {
     private final int latestRevision;
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
-    private Program release;
-    private Program current;
+    private static Program release;
+    private static Program current;
 
     /** The release introduced the revisions from the first to the latest. */
     ReleaseOracleTest(String commit, int firstRevision, int latestRevision) {
@@ -59,38 +72,55 @@ class ReleaseOracleTest {
         this.latestRevision = latestRevision;
     }
 
-    @BeforeEach
-    void start() throws IOException {
-        Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
+    @BeforeAll
+    static void startCurrent() throws IOException {
         // the values of lease renewals contain a space
         Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
-        release = new Program(Files.readString(classPath).strip(), directory);
         current = new Program(System.getProperty("java.class.path"), directory);
     }
 
+    @BeforeParameterizedClassInvocation
+    static void startRelease(String commit) throws IOException {
+        Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
+        release = new Program(Files.readString(classPath).strip(), directory);
+    }
+
+    /** The tests share the working directory of the JVMs, and none may resume or replay the files of another. */
     @AfterEach
-    void stop() {
+    void deleteResults() throws IOException {
+        try (DirectoryStream<Path> results = Files.newDirectoryStream(directory, "{capsule,sweep,hunt,lockstep}-*")) {
+            for (Path result : results) {
+                MoreFiles.deleteRecursively(result, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        }
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stopRelease() {
         release.close();
+    }
+
+    @AfterAll
+    static void stopCurrent() {
         current.close();
     }
 
     @Test
-    void aScenarioWithARevisionGivesTheRunOfItsRelease() throws IOException {
+    void aScenarioWithARevisionGivesTheRunOfItsRelease() throws Exception {
         List<String> sample = new ArrayList<>();
         forScenarios(500, (scenario, seed) -> {
             int older = (int) (seed / 2 % (latestRevision - firstRevision + 1));
-            save(scenario.put(REVISION, latestRevision - (seed % 2 == 0 ? older : 0)));
-            String command = "run s.yaml --json --parallel 1 --seed " + seed;
+            String yaml = save(seed, scenario.put(REVISION, latestRevision - (seed % 2 == 0 ? older : 0)));
+            String command = "run " + yaml + " --json --parallel 1 --seed " + seed;
             Outcome before = release.execute(command);
             if (!before.hasVerdict()) {
-                return false;
+                return Optional.empty();
             }
             if (sample.size() < RECORDED_RUNS && !scenario.path("options").has("jars")) {
                 sample.add(seed + " " + before.json().path("fingerprint").asText() + " " + before.exitCode() + " "
                         + scenario);
             }
-            assertSameRun(before, current.execute(command));
-            return true;
+            return Optional.of(() -> assertSameRun(before, current.execute(command)));
         });
         Files.write(Path.of("target", "runs-" + commit + ".txt"), sample);
     }
@@ -116,96 +146,124 @@ class ReleaseOracleTest {
     }
 
     @Test
-    void anInterruptedSweepResumesWithTheRunsOfItsRelease() throws IOException {
+    void anInterruptedSweepResumesWithTheRunsOfItsRelease() throws Exception {
         forScenarios(40, (scenario, seed) -> {
-            save(sometimesOlder(scenario, seed));
+            String yaml = save(seed, sometimesOlder(scenario, seed));
             Path out = directory.resolve("sweep-" + seed);
-            String command =
-                    "sweep s.yaml --set shuffleTies=false,true --seeds 1..2 --parallel 1 --resume --out sweep-" + seed;
+            String command = "sweep " + yaml
+                    + " --set shuffleTies=false,true --seeds 1..2 --parallel 1 --resume --out sweep-" + seed;
             Outcome before = release.execute(command);
             if (!before.hasVerdict()) {
-                return false;
+                return Optional.empty();
             }
             List<String> expected = fingerprints(out);
-            // the second interruption is of a directory that this code has written to
-            for (int rows : new int[] {(int) (seed % 3), 3}) {
-                interrupt(out, rows);
-                Outcome now = current.execute(command);
-                assertThat(now.exitCode()).as(now.err()).isEqualTo(before.exitCode());
-                assertThat(fingerprints(out)).isEqualTo(expected);
-            }
-            return true;
+            return Optional.of(() -> {
+                // the second interruption is of a directory that this code has written to
+                for (int rows : new int[] {(int) (seed % 3), 3}) {
+                    interrupt(out, rows);
+                    Outcome now = current.execute(command);
+                    assertThat(now.exitCode()).as(now.err()).isEqualTo(before.exitCode());
+                    assertThat(fingerprints(out)).isEqualTo(expected);
+                }
+            });
         });
     }
 
     @Test
-    void anExplorationResumesWithTheRevisionOfItsRelease() throws IOException {
+    void anExplorationResumesWithTheRevisionOfItsRelease() throws Exception {
         forScenarios(20, (scenario, seed) -> {
-            save(sometimesOlder(scenario, seed));
-            String command = "explore s.yaml --jobs 1 --cover none --out hunt-" + seed + " --seeds 1..";
+            String yaml = save(seed, sometimesOlder(scenario, seed));
+            String command = "explore " + yaml + " --jobs 1 --cover none --out hunt-" + seed + " --seeds 1..";
             // the runs of an exploration are long, and would take minutes in the largest clusters
             if (scenario.path("nodes").asInt() > 20
                     || !release.execute(command + 1).hasVerdict()) {
-                return false;
+                return Optional.empty();
             }
-            for (int runs = 2; runs <= 3; runs++) {
-                Outcome now = current.execute(command + runs);
-                // so few runs may leave a check undecided
-                assertThat(now.hasVerdict() || now.err().matches("(?s).*lockstep: no run decided.*"))
-                        .as(now.err())
-                        .isTrue();
-                HuntFile file = HuntFile.read(
-                        HuntFile.list(directory.resolve("hunt-" + seed)).get(0));
-                assertThat(file.runs()).isEqualTo(runs);
-                assertThat(file.revision()).isEqualTo(scenario.path(REVISION).asInt(latestRevision));
-            }
-            return true;
+            return Optional.of(() -> {
+                for (int runs = 2; runs <= 3; runs++) {
+                    Outcome now = current.execute(command + runs);
+                    // so few runs may leave a check undecided
+                    assertThat(now.hasVerdict() || now.err().matches("(?s).*lockstep: no run decided.*"))
+                            .as(now.err())
+                            .isTrue();
+                    HuntFile file = HuntFile.read(
+                            HuntFile.list(directory.resolve("hunt-" + seed)).get(0));
+                    assertThat(file.runs()).isEqualTo(runs);
+                    assertThat(file.revision())
+                            .isEqualTo(scenario.path(REVISION).asInt(latestRevision));
+                }
+            });
         });
     }
 
     @Test
-    void aCapsuleReplays() throws IOException {
+    void aCapsuleReplays() throws Exception {
         forScenarios(60, (scenario, seed) -> {
-            save(sometimesOlder(scenario, seed).put("eventLimit", 3000));
-            if (release.execute("run s.yaml --json --seed " + seed).exitCode() != 1) {
-                return false;
+            String yaml = save(seed, sometimesOlder(scenario, seed).put("eventLimit", 3000));
+            if (release.execute("run " + yaml + " --json --seed " + seed).exitCode() != 1) {
+                return Optional.empty();
             }
-            String command = "replay capsule-generated-seed-" + seed + ".json --json";
-            Outcome now = current.execute(command);
-            assertThat(now.exitCode()).as(now.err()).isOne();
-            assertThat(now.json().path("reproducedBy").asText())
-                    .as(now.out())
-                    .isEqualTo(LastingReplay.Outcome.EXACT.words());
-            return true;
+            return Optional.of(() -> {
+                String command = "replay capsule-generated-seed-" + seed + ".json --json";
+                Outcome now = current.execute(command);
+                assertThat(now.exitCode()).as(now.err()).isOne();
+                assertThat(now.json().path("reproducedBy").asText())
+                        .as(now.out())
+                        .isEqualTo(LastingReplay.Outcome.EXACT.words());
+            });
         });
     }
 
     private interface Comparison {
-        /** Returns false if the scenario does not count, as when the release rejects it. */
-        boolean applies(ObjectNode scenario, long seed) throws IOException;
+        /** Returns the check of this code, or nothing if the scenario does not count, as when the release rejects it. */
+        Optional<Check> runRelease(ObjectNode scenario, long seed) throws IOException;
     }
 
-    private void forScenarios(int fullSample, Comparison comparison) throws IOException {
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    /** The release runs ahead, while a second thread checks this code. */
+    private void forScenarios(int fullSample, Comparison comparison) throws Exception {
         int wanted = SampleSize.scaled(fullSample);
-        int compared = 0;
+        Map<Long, Future<Boolean>> agreements = new TreeMap<>();
+        ExecutorService checker = Executors.newSingleThreadExecutor();
+        try {
+            for (long seed = SampleSize.firstSeed(); agreements.size() < wanted; seed++) {
+                assertThat(seed - SampleSize.firstSeed())
+                        .as("scenarios generated for %d comparisons", agreements.size())
+                        .isLessThan(10L * wanted);
+                ObjectNode scenario = SparseScenarios.generate(seed);
+                Optional<Check> check = comparison.runRelease(scenario, seed);
+                if (check.isPresent()) {
+                    String label = commit + " seed " + seed + " " + scenario;
+                    agreements.put(seed, checker.submit(() -> passes(check.get(), label)));
+                }
+            }
+        } finally {
+            checker.shutdown();
+            checker.awaitTermination(Long.MAX_VALUE, TimeUnit.SECONDS); // each command has its own timeout
+        }
         List<Long> differences = new ArrayList<>();
-        for (long seed = SampleSize.firstSeed(); compared < wanted; seed++) {
-            assertThat(seed - SampleSize.firstSeed())
-                    .as("scenarios generated for %d comparisons", compared)
-                    .isLessThan(10L * wanted);
-            ObjectNode scenario = SparseScenarios.generate(seed);
-            try {
-                compared += comparison.applies(scenario, seed) ? 1 : 0;
-            } catch (AssertionError difference) {
-                compared++;
-                differences.add(seed);
-                System.out.println(commit + " seed " + seed + " " + scenario + "\n  "
-                        + String.valueOf(difference.getMessage()).replaceAll("\\s+", " "));
+        for (Map.Entry<Long, Future<Boolean>> agreement : agreements.entrySet()) {
+            if (!agreement.getValue().get()) {
+                differences.add(agreement.getKey());
             }
         }
         assertThat(differences)
-                .as("the seeds, among %d, that differ from %s as printed above", compared, commit)
+                .as("the seeds, among %d, that differ from %s as printed above", wanted, commit)
                 .isEmpty();
+    }
+
+    private static boolean passes(Check check, String label) throws IOException {
+        try {
+            check.run();
+            return true;
+        } catch (AssertionError difference) {
+            System.out.println(
+                    label + "\n  " + String.valueOf(difference.getMessage()).replaceAll("\\s+", " "));
+            return false;
+        }
     }
 
     /** A release may have run an older revision differently from the one that introduced it, and its files must still work. */
@@ -213,8 +271,10 @@ class ReleaseOracleTest {
         return seed % 2 == 0 ? scenario.put(REVISION, latestRevision - 1) : scenario;
     }
 
-    private void save(JsonNode scenario) throws IOException {
-        Files.writeString(directory.resolve("s.yaml"), scenario.toString());
+    private static String save(long seed, JsonNode scenario) throws IOException {
+        String name = "scenario-" + seed + ".yaml";
+        Files.writeString(directory.resolve(name), scenario.toString());
+        return name;
     }
 
     private static void assertSameRun(Outcome before, Outcome now) {
