@@ -17,6 +17,8 @@
 
   <properties>
     <module.name>dev.lockstep.simkernel</module.name>
+    <!-- Every later module waits for this one. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
