@@ -19,6 +19,7 @@ class AntiEntropyUnderFaultsTest {
 
     private static final int SEEDS = 20;
 
+    @Tag("full")
     @Test
     void replicasBecomeEqualAfterRandomFaultsAndWritesWithinTheBoundOfTheOptions() {
         Scenario scenario = new GossipAntiEntropyUnderFaults().scenario();

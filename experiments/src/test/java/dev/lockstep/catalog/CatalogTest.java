@@ -150,7 +150,7 @@ class CatalogTest {
         assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("entries")
     void aShortVariantPassesAndMakesProgress(CatalogEntry entry) {

@@ -75,6 +75,7 @@ class ElectionTrialTest {
         assertThat(initialState(SETUP.withLogs(Logs.EQUAL), 1).logLengths()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void onlyThoseWithEnoughShorterLogsAreEverElected() {
         for (int seed = 0; seed < 60; seed++) {
@@ -84,6 +85,7 @@ class ElectionTrialTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void anIsolatedServerIsNeverElectedThoughItsLogIsTheLongest() {
         ElectionSetup setup =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("golden")
 class GoldenFingerprintTest {
 
+    @Tag("ci")
     @Test
     void raftAcrossRegionsUpToTheRestartOfTheCrashedLeader() {
         Scenario whole = new RaftAcrossRegions().scenario();
@@ -60,16 +61,19 @@ class GoldenFingerprintTest {
                 .containsExactly("04b8e2c0458fda4f", "4c96d6a76627bdd1", "88dfa4c4890eb4a1");
     }
 
+    @Tag("ci")
     @Test
     void pbftViewChange() {
         assertThat(fingerprints(new PbftViewChange().scenario(), 1)).containsExactly("d3bfc9c95639cd87");
     }
 
+    @Tag("ci")
     @Test
     void pbftRecovery() {
         assertThat(fingerprints(new PbftRecovery().scenario(), 1)).containsExactly("7dd3c60e37b1c779");
     }
 
+    @Tag("ci")
     @Test
     void pbftRepeatsItsRunsOfRevision4() {
         assertThat(fingerprints(atRevision4(new PbftUnderFaults().scenario()), 3))

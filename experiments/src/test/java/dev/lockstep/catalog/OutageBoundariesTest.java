@@ -12,6 +12,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class OutageBoundariesTest {
         assertThat(result.faultImpacts().get(0).outageOpen()).isTrue();
     }
 
+    @Tag("ci")
     @Test
     void retransmissionsAreNeitherOpenNorCausedByAFault() {
         for (int seed = 1; seed <= 20; seed++) {

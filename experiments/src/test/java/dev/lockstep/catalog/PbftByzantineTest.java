@@ -28,6 +28,7 @@ class PbftByzantineTest {
 
     private static final Scenario PLAIN = new PbftByzantine().scenario();
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4, MACS, 300ms", "4, SIGNATURES, 20ms", "5, MACS, 20ms", "7, SIGNATURES, 300ms", "10, MACS, 300ms"})
     void safetyAndLivenessHoldWithFLiarsDrawnFromTheSeed(int nodes, String authentication, String timeout) {
@@ -47,6 +48,7 @@ class PbftByzantineTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("behaviours")
     void oneReplicaOfFourOrOneClientMayDoThisForEver(String behaviour) {
@@ -62,6 +64,7 @@ class PbftByzantineTest {
     }
 
     /** Requests are only named in batches, and each batch with one of the liar's has to be fetched. */
+    @Tag("ci")
     @Test
     void aClientThatAsksReplicasForDifferentThingsDoesNotHoldUpOthersForEver() {
         Scenario scenario = with(

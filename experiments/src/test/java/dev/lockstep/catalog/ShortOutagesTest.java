@@ -40,6 +40,7 @@ class ShortOutagesTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void whatWasSentIntoAShortPartitionArrivesAfterIt() {
         List<List<NodeTarget>> eachAlone = IntStream.range(

@@ -24,6 +24,7 @@ class SwimUnderFaultsTest {
 
     private static final int SEEDS = 40;
 
+    @Tag("full")
     @Test
     void viewsConvergeAfterRandomFaultsWithinTheBoundOfTheOptions() {
         Scenario scenario = new GossipSwimUnderFaults().scenario();

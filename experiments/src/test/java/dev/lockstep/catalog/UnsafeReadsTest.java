@@ -33,6 +33,7 @@ class UnsafeReadsTest {
     /** The safe read modes run the same seeds that expose the unsafe lease. */
     private static final int SEEDS = SampleSize.either(8, 20);
 
+    @Tag("ci")
     @Test
     void staleLocalReadsAreNotLinearizable() {
         Scenario stale = with(new RaftUnderFaults().scenario(), new ReadOptions(ReadMode.LOCAL_STALE));
@@ -54,6 +55,7 @@ class UnsafeReadsTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void readIndexDoesNotDependOnClocks() {
         assertEverySeedPasses(cutOffWithASlowClock(new ReadOptions(ReadMode.READ_INDEX)));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.example.primarybackup.PrimaryBackupProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class AddedProtocolsTest {
         System.clearProperty(CommandForm.PROPERTY);
     }
 
+    @Tag("ci")
     @Test
     void aProtocolInAFolderRunsAndPrintedCommandsNameTheFolder() throws Exception {
         writeProtocol("dev/lockstep/protocol/Protocol");

@@ -33,7 +33,7 @@ class FaultNotesTest {
     @TempDir
     private Path directory;
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -89,6 +89,7 @@ class FaultNotesTest {
                 .anyMatch(line -> line.contains("had no effect"));
     }
 
+    @Tag("ci")
     @Test
     void storedSweepsRememberIt() throws IOException {
         output("sweep FILE --seeds 1..2 --out BEFORE");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class HostedLibraryCommandsTest {
         Files.writeString(file, content.replace(text, replacement));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -111,6 +113,7 @@ class HostedLibraryCommandsTest {
         assertThat(sweep.out).contains(SUMMARY).doesNotContain(FRAME);
     }
 
+    @Tag("ci")
     @Test
     void explainShowsTheStacksAndTheLogAroundTheFailure() throws IOException {
         String capsule = deadlockCapsule().toString();
@@ -183,6 +186,7 @@ class HostedLibraryCommandsTest {
         assertThat(output.err).contains("the baseline was written on JDK 99 of ");
     }
 
+    @Tag("ci")
     @Test
     void realSaysThatItDoesNotMeasureTheLibrary() throws IOException {
         assertThat(execute("real", scenario("DEADLOCK", 1), "--out", directory.toString()).out)

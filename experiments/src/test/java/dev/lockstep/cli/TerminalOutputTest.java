@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class TerminalOutputTest {
     private static final String SMALL = "raft-quorums --history none --set duration=4s --set nodes=3";
     private static final String RUN = "run raft-across-regions --history none --set duration=6s --set faults=[]";
 
+    @Tag("ci")
     @Test
     void theOverviewFitsOneScreenAndHasALineForEachCommand() {
         CommandLine root = Lockstep.commandLine(new Terminal(NOWHERE, NOWHERE));
@@ -56,6 +58,7 @@ class TerminalOutputTest {
         assertThat(execute(true, 2, "list protocls")).contains("topic=protocls is unknown, did you mean protocols?");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"", " --trials 2"})
     void aRunIsSummarizedOnATerminalUnlessVerbose(String trials) {
@@ -134,6 +137,7 @@ class TerminalOutputTest {
                 .endsWith("all checks held", "A THRESHOLD WAS CROSSED");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All that protocols send to each other in a run goes through the coder, and is what it was. */
-@Tag("ci")
+@Tag("full")
 class EveryMessageAsBytesTest {
 
     private static final int SAMPLES = 50;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A process is killed in the middle of its work, and another one goes on from its files. */
 @Timeout(600)
 @Tag("slow")
+@Tag("full")
 class KilledUnderLoadTest {
 
     /** More are a matter of patience: {@code -Dkills=50}. */

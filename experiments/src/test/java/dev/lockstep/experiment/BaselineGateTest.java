@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class BaselineGateTest {
     @TempDir
     private Path directory;
 
+    @Tag("ci")
     @Test
     void theCommandAndJavaReadEachOthersFilesAndPrintTheSameComparison() throws IOException {
         save(ECHO.vary("nodes", 3, 5));

@@ -39,6 +39,7 @@ class CapacityResultTest {
     @TempDir
     private Path directory;
 
+    @Tag("full")
     @Test
     void oneScenarioHasTheTextAndPageOfTheCommandWithItsDefaults() throws IOException {
         Path file = Files.writeString(directory.resolve("server.yaml"), SERVER.toYaml());
@@ -59,6 +60,7 @@ class CapacityResultTest {
                         Locale.ROOT, "saturation   %.1f", result.estimate().mean()));
     }
 
+    @Tag("full")
     @Test
     void eachCellAndArmHasTheCapacityOfItsOwnSearch() {
         Experiment grid = BASE.vary(SERVICE, "10ms", "20ms").compareWith("three", scenario -> scenario.clients(3));

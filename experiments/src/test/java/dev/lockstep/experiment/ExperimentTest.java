@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class ExperimentTest {
     @TempDir
     private Path directory;
 
+    @Tag("ci")
     @Test
     void aSweepHasTheTextPageAndFilesOfTheCommand() throws IOException {
         ExperimentResult result = BASE.vary("nodes", 3, 5)
@@ -67,6 +69,7 @@ class ExperimentTest {
                         + " --control network.loss=0 --measure latency.p99 --measure throughput");
     }
 
+    @Tag("ci")
     @Test
     void aConstrainedDesignWithAThresholdEqualsTheCommand() throws IOException {
         ExperimentResult result = BASE.varyBetween("nodes", 3, 9)
@@ -85,6 +88,7 @@ class ExperimentTest {
         assertThatThrownBy(result::assertPassed).hasMessageContainingAll("THRESHOLD WAS CROSSED", "latency.p99<3ms");
     }
 
+    @Tag("ci")
     @Test
     void aCellThatStopsAtItsPrecisionPassesAndEqualsTheCommand() throws IOException {
         ExperimentResult result = BASE.seeds(1, 200)
@@ -167,6 +171,7 @@ class ExperimentTest {
                 .hasMessageContaining("only " + measured + " of 8 runs");
     }
 
+    @Tag("ci")
     @Test
     void aComparisonHasTheTextPageAndFilesOfTheCommand() throws IOException {
         ExperimentResult result = BASE.vary("nodes", 3, 5)
@@ -308,6 +313,7 @@ class ExperimentTest {
                 .isEqualTo(42);
     }
 
+    @Tag("ci")
     @Test
     void aFailedCheckShowsEverywhereAndItsCapsuleReplays() throws IOException {
         ExperimentResult result = BASE.vary(

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("full")
 class RealThreadsCommandTest {
 
     private static final Scenario ECHO = Scenario.fromYaml(

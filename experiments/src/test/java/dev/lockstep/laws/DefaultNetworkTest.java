@@ -61,6 +61,7 @@ class DefaultNetworkTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void generatedScenariosAgreeWithCubicOrAreNoted() throws IOException {
         check(FIRST_SEED, 25);
         // an overloaded cluster keeps the backlog of its slow start

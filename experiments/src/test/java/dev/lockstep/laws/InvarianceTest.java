@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that with a probability below 0.00005.
  */
 @Tag("slow")
+@Tag("full")
 class InvarianceTest {
     private static final int SEEDS = 20;
     private static final double TOLERANCE = 0.1;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a system which serves a subset of another's requests, and none of them sooner, does not score better. */
 @Tag("slow")
+@Tag("full")
 class OrderTest {
     /** The windows of the two runs differ by the few requests at their edges. */
     private static final double TOLERANCE = 0.03;

@@ -71,6 +71,7 @@ class OldestLibrariesTest {
         assertThat(missing).containsOnlyKeys(Planted.class.getName());
     }
 
+    @Tag("full")
     @Test
     void aRunHasTheSameFingerprint() throws Exception {
         Path scenario = Files.writeString(directory.resolve("s.yaml"), "{protocol: raft, nodes: 3, duration: 2s}");

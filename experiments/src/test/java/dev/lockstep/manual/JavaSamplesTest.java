@@ -78,6 +78,7 @@ class JavaSamplesTest {
         assertThat(directory.resolve("study.html")).content().contains("Pipelining", "Packet loss");
     }
 
+    @Tag("full")
     @Test
     void theShortExperimentsOfTheReadmeAndTheGuideRun() throws Exception {
         assertThat(run(inMain(

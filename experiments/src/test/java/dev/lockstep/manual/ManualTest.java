@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Executes the commands of the manual in page order, because later commands read the files of earlier ones. */
-@Tag("ci")
+@Tag("full")
 class ManualTest {
 
     /** Command lines whose runs break a check on purpose, or find a difference. */

@@ -49,6 +49,7 @@ class BrowserTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(
             strings = {

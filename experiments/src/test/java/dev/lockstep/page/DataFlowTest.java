@@ -36,7 +36,7 @@ class DataFlowTest {
                 .doesNotContain("not recorded");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 70})
     void theSliceShowsTheLostWriteHoweverLongAgoAndNoHeartbeats(int seconds) {
@@ -92,7 +92,7 @@ class DataFlowTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("full")
     void thePageOfAHugeStateStaysSmallAndSaysWhatItLeftOut(@TempDir Path directory) throws IOException {
         Path page = directory.resolve("run.html");
         ForgetfulLog.record(Ballast.HUGE, 1).write(page, Recording.USUAL_EVENTS);

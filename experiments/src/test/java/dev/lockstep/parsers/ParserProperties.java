@@ -27,6 +27,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -97,6 +98,7 @@ class ParserProperties {
         return Mutations.of("latency.p95<500ms", "throughput >= 1000", "availability>99.9%");
     }
 
+    @Tag("ci")
     @Property(seed = SEED)
     void aConstraintIsAcceptedOrRejected(@ForAll("constraints") String text) {
         isAccepted(() -> plan(text));

@@ -28,6 +28,7 @@ class ProtocolRevisionTest {
                 .isEqualTo(released.fingerprint());
     }
 
+    @Tag("ci")
     @Test
     void aNewCapsuleStoresTheLatestRevisionAndRepeats(@TempDir Path directory) {
         Scenario latest =
@@ -44,6 +45,7 @@ class ProtocolRevisionTest {
     }
 
     /** The fingerprints of revision 4 were recorded with release df2b22c. */
+    @Tag("ci")
     @ParameterizedTest
     @Tag("golden")
     @CsvSource({

@@ -37,6 +37,7 @@ class StoredIdentityTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "8bb952b, raft", "8bb952b, pbft", "8bb952b, swim", "8bb952b, raft-across-regions", "8bb952b, small",
@@ -66,6 +67,7 @@ class StoredIdentityTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aNewFieldThatIsSetIsADifferenceFromAStoredHash() throws IOException {
         Path file = directory.resolve("small.yaml");
         Files.writeString(file, Files.readString(file) + "preload: {records: 10}\n");
@@ -77,6 +79,7 @@ class StoredIdentityTest {
 
     @ParameterizedTest
     @Tag("slow")
+    @Tag("full")
     @ValueSource(strings = {"8bb952b", "dc2fe39"})
     void aSweepOfACatalogEntryResumes(String release) {
         assertThat(resumeSweep(release)).startsWith("0").contains("after 2 runs");
@@ -84,6 +87,7 @@ class StoredIdentityTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aSweepThatAReleaseSimulatedDifferentlyIsRejectedForThatReason() {
         assertThat(resumeSweep("5e15499")).startsWith("2").contains("earlier+5e15499.changed simulated it differently");
     }

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.knowm.xchart.BitmapEncoder;
 import org.knowm.xchart.XYChart;
@@ -95,6 +96,7 @@ class ChartsTest {
         assertThat(drawn(ThroughputChart.of(result))).isTrue();
     }
 
+    @Tag("ci")
     @Test
     void aRunWithoutOperationsCanBeDrawn() {
         assertThat(drawn(ThroughputChart.of(run("clients=0")))).isTrue();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(180)
 @Tag("slow")
+@Tag("full")
 class LabPageTest {
 
     private static final int DESKTOP = 1_100;
@@ -42,7 +43,6 @@ class LabPageTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aRunIsStartedWatchedStoppedAndComparedOnDesktopAndPhone() throws Exception {
         HistoryFiles history = new HistoryFiles(folder.resolve("history.duckdb"));

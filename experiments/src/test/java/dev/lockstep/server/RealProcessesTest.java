@@ -140,6 +140,7 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aCorrectServerIsConfinedMeasuredAndPasses() {
         RealResult result = run(
                 "options.finalReads=2s",

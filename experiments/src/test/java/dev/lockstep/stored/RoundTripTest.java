@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Writes files for {@link EveryFieldScenarios}, moves the project, and opens them with the commands that read them. */
-@Tag("ci")
+@Tag("full")
 class RoundTripTest {
 
     private static final String SCENARIO = "~/scenarios/scenario.yaml";

@@ -82,6 +82,7 @@ class EveryDoorTest {
                 .isEqualTo("100ms");
     }
 
+    @Tag("ci")
     @Test
     void itRunsFromAFileAndTwiceTheSame() {
         Output first = execute("run", scenario, "--seed", "7");
@@ -102,6 +103,7 @@ class EveryDoorTest {
         assertRefused("faults.0.crash.node=king", "or one of these roles: primary");
     }
 
+    @Tag("ci")
     @Test
     void aPartitionInThePlanSplitsItAndTheCapsuleReplaysThat() {
         Output run = execute("run", scenario, "--set", PARTITION, "--out", folder.toString());
@@ -116,6 +118,7 @@ class EveryDoorTest {
                 .contains("\nreproduced: node 0 of view 0 and node 1 of view 1 serve at the same time");
     }
 
+    @Tag("ci")
     @Test
     void twoSeedsDifferAndDiffNamesTheEvent() {
         String one = folder.resolve("one").toString();
@@ -129,6 +132,7 @@ class EveryDoorTest {
         assertThat(execute("diff", one, one).exitCode).isZero();
     }
 
+    @Tag("ci")
     @Test
     void aSweepVariesItsOptionsAndShowsWhatItMeasures() throws IOException {
         Output sweep = sweep("--parallel", "2", "--out", folder.resolve("two").toString());
@@ -170,6 +174,7 @@ class EveryDoorTest {
         assertThat(real.out).contains("real threads for 600ms").contains("all checks held, on the record of ");
     }
 
+    @Tag("ci")
     @Test
     void realThreadsFindTheSplitToo() {
         Output real = real("50ms", "--set", "faults=[{isolate: {node: 0, at: 200ms}}]");

@@ -81,6 +81,7 @@ class RuntimeRevisionTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aNewRunUsesAndStoresTheLatestRevision() {
         Scenario first = Capsule.read(released).resolvedScenario();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The protocol is a stranger: it knows the plug-in contract and nothing else of Lockstep, and Lockstep knows nothing of it. */
@@ -47,6 +48,7 @@ class StrangerTest {
             .map(Path::of)
             .toList();
 
+    @Tag("ci")
     @Test
     void noLineOfLockstepMentionsIt() throws IOException {
         for (Path module : MODULES) {

@@ -7,6 +7,7 @@ import dev.lockstep.validation.Samples.Request;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Keeps the simulated half of the harness working. Starts no real program. */
 class ComparisonTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Measurement.class)
     void everyQuantityOfTheSavedSamplesIsPredicted(Measurement measurement) throws Exception {

@@ -34,6 +34,7 @@ class ZooTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void eachMutantCompiles() throws Exception {
         try (MutantCompiler compiler = new MutantCompiler()) {
@@ -107,6 +108,7 @@ class ZooTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "anti-entropy", "rumor", "broadcast"})
     void noCheckFailsOnACorrectProtocol(String protocol) {

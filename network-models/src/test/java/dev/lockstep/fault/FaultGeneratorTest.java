@@ -11,6 +11,7 @@ import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class FaultGeneratorTest {
@@ -99,6 +100,7 @@ final class FaultGeneratorTest {
                 .contains("Crash", "Pause", "Slow", "Clock", "Partition", "Isolate", "OneWay", "Degrade", "Heal");
     }
 
+    @Tag("ci")
     @Test
     void anIntensityComesBackFromItsText() {
         LockstepMapper yaml = LockstepMapper.yaml();

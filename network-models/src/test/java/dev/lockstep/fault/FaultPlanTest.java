@@ -27,6 +27,7 @@ final class FaultPlanTest {
 
     private static final Cluster CLUSTER = new Cluster(5, 2);
 
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 300, seed = "1")
     void everyPlanComesBackFromItsText(@ForAll("plans") FaultPlan plan) {
         assertThat(FaultPlan.fromYaml(plan.toYaml())).isEqualTo(plan);

@@ -8,6 +8,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -91,6 +92,7 @@ final class LinkStagesTest {
     }
 
     /** The mean of about 1,000 exponential times has a standard error of 3 %; the test accepts 12 %. */
+    @Tag("ci")
     @Test
     void burstsOfLossAreAsLongAndAsFrequentAsTheirMeansSay() {
         BurstLoss bursts = new BurstLoss(Duration.ofMillis(900), Duration.ofMillis(100), 0, 1);

@@ -8,6 +8,7 @@ import dev.lockstep.statemachine.OutcomeDigest;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class AnsweredRequestsTest {
         assertThat(table.snapshot().answers().get(0).timestamp()).isEqualTo(1);
     }
 
+    @Tag("ci")
     @Property(tries = 100, seed = "1")
     void partitionsOfEachLevelAddUpToTheWhole(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 999) Integer> lanes) {

@@ -23,6 +23,7 @@ class NormalCaseTest {
     private static final PbftOptions UNBATCHED =
             PbftOptions.DEFAULTS.withBatching(BatchingOptions.DEFAULTS.withMaxRequests(1));
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4, 24", "7, 84", "16, 480", "5, 40", "6, 60"})
     void anOperationTakesAsManyMessagesAsTheFormulaSays(int replicas, int messages) {
@@ -51,6 +52,7 @@ class NormalCaseTest {
     // one-way delays of max(0, N(250 ms, 50 ms)) and no processing cost, averaged over 2,000 decisions: the standard
     // error is below 1 ms, so that a right model fails with a probability below one in a million
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4, 733.5", "16, 793.8"})
     void aQuorumHasCommittedAfterThreeHops(int replicas, double publishedMillis) {
@@ -72,6 +74,7 @@ class NormalCaseTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4, 1", "16, 5"})
     void replicasThatHearButSayNothingAreNotCounted(int replicas, int silent) {
@@ -85,6 +88,7 @@ class NormalCaseTest {
         assertThat(measured).isCloseTo(expected, within(0.007 * expected));
     }
 
+    @Tag("ci")
     @Test
     void aReplicaThatSpeaksAgainIsCountedAgain() {
         Distribution delay = Distribution.normal(250e6, 50e6);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class PartitionFetcherTest {
     private Held goal = new Held(0, 0);
     private int mostUnderWay;
 
+    @Tag("ci")
     @Property(tries = 200, seed = "1")
     void anyStateBecomesAnyOtherOneAndOnlyPartsThatDifferAreFetched(
             @ForAll @Size(max = 150) List<@IntRange(min = 0, max = 2000) Integer> here,
@@ -59,6 +61,7 @@ class PartitionFetcherTest {
     }
 
     /** One of three others lies about parts, or loses half of what it says: nothing wrong is taken, and the end is reached. */
+    @Tag("ci")
     @Property(tries = 100, seed = "1")
     void oneLiarAndLossesCannotKeepItFromTheEnd(
             @ForAll @Size(min = 60, max = 150) List<@IntRange(min = 0, max = 2000) Integer> there,

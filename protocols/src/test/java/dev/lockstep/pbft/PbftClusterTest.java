@@ -32,6 +32,7 @@ class PbftClusterTest {
             OPTIONS.withOptimizations(new Optimizations(true, false, false)).withPersistence(Persistence.BLOCKING),
             OPTIONS.withBatching(new BatchingOptions(2, 2, 1 << 17, 0)));
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void crashesIsolationLossAndDuplicationBreakNothingAndAllOperationsSucceedAfterwards(int seed) {
@@ -60,6 +61,7 @@ class PbftClusterTest {
     }
 
     /** Berger, Reiser, Bessani, SRDS 2021: then clients need the reply of each correct replica. */
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Authentication.class)
     void aReplicaThatGaveUpItsViewAloneStillAnswersWhereClientsWaitForAQuorum(Authentication authentication) {
@@ -148,6 +150,7 @@ class PbftClusterTest {
         assertThat(cluster.counts().succeeded).isEqualTo(OPERATIONS);
     }
 
+    @Tag("ci")
     @Test
     void tentativeExecutionIsTakenBackWhenAViewChangeComesBetween() {
         int takenBack = 0;

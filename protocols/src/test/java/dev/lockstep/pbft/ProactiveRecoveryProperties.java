@@ -17,6 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.From;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** Replicas fall to an attacker and are rebooted, f at a time and all of them in turn; it is drawn what each does meanwhile. */
@@ -34,6 +35,7 @@ class ProactiveRecoveryProperties {
             OPTIONS.withPersistence(Persistence.BLOCKING),
             OPTIONS.withBatching(new BatchingOptions(2, 2, 1 << 17, 0)));
 
+    @Tag("ci")
     @Property(tries = 25, seed = "1")
     void whateverFReplicasAtATimeDoNothingBreaksAndAllRecover(
             @ForAll long seed,

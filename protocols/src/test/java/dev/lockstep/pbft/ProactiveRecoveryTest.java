@@ -8,6 +8,7 @@ import dev.lockstep.pbft.PbftOptions.Authentication;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ class ProactiveRecoveryTest {
     private static final Duration TAKES = Duration.ofMillis(100);
     private static final PbftOptions RECOVERING = OPTIONS.withRecovery(new RecoveryOptions(Duration.ofSeconds(4)));
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Authentication.class)
     void correctReplicasThatAreRebootedRecoverAndClientsGoOn(Authentication authentication) {
@@ -32,6 +34,7 @@ class ProactiveRecoveryTest {
         assertThat(cluster.counts().succeeded).isEqualTo(400);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Authentication.class)
     void allReplicasMayLieOneAfterTheOther(Authentication authentication) {

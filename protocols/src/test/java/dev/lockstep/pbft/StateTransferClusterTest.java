@@ -17,6 +17,7 @@ import dev.lockstep.protocol.Deviation;
 import dev.lockstep.protocol.Outbox;
 import java.time.Duration;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class StateTransferClusterTest {
     }
 
     /** A checkpoint for each fifth of a second, and each of them discards the one before. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void theOthersGoOnWhileItFetches(int seed) {
@@ -64,6 +66,7 @@ class StateTransferClusterTest {
         assertCaughtUp(cluster, KEYS + 400);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void aReplicaThatLiesAboutPartsCannotKeepItFromTheState(int seed) {
@@ -78,6 +81,7 @@ class StateTransferClusterTest {
         assertThat(cluster.counts().moves).anyMatch(move -> move.wrongAnswers() > 0);
     }
 
+    @Tag("ci")
     @Test
     void theReportTellsWhatWasFetchedBesideTheSizeOfTheState() {
         PbftCluster cluster = loaded(1, 4)

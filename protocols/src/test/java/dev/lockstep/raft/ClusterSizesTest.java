@@ -41,6 +41,7 @@ class ClusterSizesTest {
         assertThat(cluster.counts().succeeded).isZero();
     }
 
+    @Tag("ci")
     @Test
     void whatIsSentToAServerDoesNotDependOnHowManyThereAre() {
         InitialState led = new InitialState(1, 0, List.of());

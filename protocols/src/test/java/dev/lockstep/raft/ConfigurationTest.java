@@ -10,6 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,7 @@ class ConfigurationTest {
         assertThat(initial.isVoter(replicas)).isFalse();
     }
 
+    @Tag("ci")
     @Property(seed = "1")
     void aJointConfigurationNeedsAMajorityOfEachSet(
             @ForAll @IntRange(min = 1, max = 127) int before,

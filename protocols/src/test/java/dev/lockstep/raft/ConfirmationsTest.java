@@ -7,12 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** The count of confirmations, beside the definition. */
 class ConfirmationsTest {
 
+    @Tag("ci")
     @Property(tries = 500, seed = "1")
     void aConfirmationIsDoneWhenAMajorityAnsweredItsRoundOrALaterOne(
             @ForAll @IntRange(min = 1, max = 6) int servers,

@@ -8,6 +8,7 @@ import dev.lockstep.raft.RaftAction.AddServer;
 import dev.lockstep.raft.RaftAction.RemoveServer;
 import dev.lockstep.raft.RaftEvent.LeaderElected;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class DisruptiveServerTest {
         assertThat(electionsAfterRemoval).isGreaterThan(10);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"true, false", "false, true", "true, true"})
     void preVotesOrStickinessKeepTheLeader(boolean preVote, boolean stickiness) {

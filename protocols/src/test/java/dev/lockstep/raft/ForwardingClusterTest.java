@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ class ForwardingClusterTest {
     private static final RaftOptions OPTIONS =
             RaftCluster.OPTIONS.withTickTimers(true).withRequests(through());
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = "LOCAL_STALE", mode = EnumSource.Mode.EXCLUDE)
     void underFaultsTheInvariantsHoldAndEveryOperationEnds(ReadMode mode) {

@@ -24,6 +24,7 @@ import dev.lockstep.raft.ServerMessage.Vote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -152,6 +153,7 @@ class LeaderRemovalTest {
     }
 
     /** The leader of three is removed, then that of two, and the last one leads itself; no operation is lost. */
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(Changes.class)
     void aClusterShrinksToOneServerLeaderByLeaderAndGrowsAgain(Changes changes) {

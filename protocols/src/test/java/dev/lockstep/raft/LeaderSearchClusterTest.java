@@ -10,6 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.sampling.SampleSize;
 import java.time.Duration;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,7 @@ class LeaderSearchClusterTest {
 
     private static final int CLIENTS = 5;
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"5, 1", "5, 2", "101, 1", "101, 40"})
     void afterAnElectionEveryClientHasAnAnswerWithinAFewStepsOfItsSearch(int servers, int down) {

@@ -34,6 +34,7 @@ class MembershipUnderFaultsTest {
     private static final int SEEDS = SampleSize.scaled(150);
 
     @Tag("slow")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(Changes.class)
     void agreementHoldsAndEverythingEnds(Changes changes) {

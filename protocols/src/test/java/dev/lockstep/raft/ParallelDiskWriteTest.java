@@ -9,6 +9,7 @@ import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.testing.Effect;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +97,7 @@ class ParallelDiskWriteTest {
     }
 
     /** Reads are confirmed by entries that are sent to all; these are sent later here, and confirm all the same. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"BACKGROUND, READ_INDEX", "BLOCKING, LEASE", "BACKGROUND, FOLLOWER_READ_INDEX"})
     void faultsBreakNothingIfTheLeaderWritesFirst(Persistence persistence, ReadMode reads) {

@@ -64,6 +64,7 @@ class PartialConnectivityTest {
     }
 
     /** The leader and one follower do not hear each other, and all others hear both. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"true,  false, false, KEPT", "false, false, true,  KEPT", "true,  true,  true,  KEPT"})
     void oneLinkOfTheLeader(boolean preVote, boolean checkQuorum, boolean stickiness, Service expected) {

@@ -71,6 +71,7 @@ class RaftClusterTest {
         assertThat(fingerprints[0]).isEqualTo(fingerprints[1]).isNotEqualTo(fingerprints[2]);
     }
 
+    @Tag("ci")
     @Test
     void clientsThatAreStartedAgainGetSessionsOfTheirOwn() {
         for (long seed = 0; seed < 20; seed++) {

@@ -10,6 +10,7 @@ import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dissertation 6.3 in whole clusters: operations take place once, through crashes of clients and servers and snapshots. */
@@ -18,6 +19,7 @@ class SessionClusterTest {
     private static final Cluster THREE = new Cluster(3, 2);
     private static final int CLIENT = 3;
 
+    @Tag("ci")
     @Test
     void aClientThatStartsAgainKeepsItsNewSessionThoughRequestsOfItsFormerStartComeLate() {
         for (long seed = 1; seed <= 20; seed++) {
@@ -45,6 +47,7 @@ class SessionClusterTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void operationsTakePlaceOnceAlthoughTheyAreRepeatedToServersThatInstalledASnapshot() {
         RaftOptions options = RaftCluster.OPTIONS.withSnapshots(new SnapshotOptions(10, 0, 0, 2, 1_000));
@@ -82,6 +85,7 @@ class SessionClusterTest {
         assertThat(cluster.counts().succeeded).isEqualTo(2);
     }
 
+    @Tag("ci")
     @Test
     void noSessionOfALivingClientEndsThoughLeadersAreCutOffOneAfterTheOther() {
         RaftOptions timed = RaftCluster.OPTIONS.withSessions(new SessionOptions(10, Duration.ofMillis(1500)));

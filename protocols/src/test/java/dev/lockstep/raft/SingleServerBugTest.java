@@ -13,6 +13,7 @@ import dev.lockstep.sampling.SampleSize;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ class SingleServerBugTest {
         assertThat(broken).isPresent();
     }
 
+    @Tag("ci")
     @Test
     void withItNoStoryBreaksAgreement() {
         for (long seed : SampleSize.seeds(STORIES)) {

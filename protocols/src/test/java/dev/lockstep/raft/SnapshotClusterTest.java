@@ -53,6 +53,7 @@ class SnapshotClusterTest {
         assertThat(cluster.counts().appliedIndex[4]).isEqualTo(cluster.counts().appliedIndex[0]);
     }
 
+    @Tag("ci")
     @Test
     void aNewLeaderCompletesWhatTheFormerOneHadBegunToSend() {
         int interrupted = 0;
@@ -81,6 +82,7 @@ class SnapshotClusterTest {
         assertThat(interrupted).isPositive();
     }
 
+    @Tag("ci")
     @Test
     void aServerThatIsRestartedWhileItReceivesASnapshotGetsItFromTheBeginning() {
         for (long seed = 1; seed <= 20; seed++) {
@@ -102,6 +104,7 @@ class SnapshotClusterTest {
     }
 
     /** A server that lost what it had applied answers repeated operations from the sessions of its snapshot. */
+    @Tag("ci")
     @Test
     void operationsThatAreRepeatedAfterASnapshotAreAnsweredFromTheSession() {
         int answered = 0;

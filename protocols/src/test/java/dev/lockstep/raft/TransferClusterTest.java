@@ -6,6 +6,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftAction.TransferLeadership;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dissertation 3.10 in whole clusters: leadership moves while clients work and servers fail. */
@@ -95,11 +96,13 @@ class TransferClusterTest {
         assertThat(cluster.counts().actionsDone).containsExactly(0);
     }
 
+    @Tag("ci")
     @Test
     void transfersUnderFaultsBreakNothing() {
         transfersUnderFaults(RaftCluster.OPTIONS);
     }
 
+    @Tag("ci")
     @Test
     void transfersUnderFaultsBreakNoLease() {
         transfersUnderFaults(RaftCluster.OPTIONS.withReads(new ReadOptions(ReadMode.LEASE)));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that share what they execute cannot be told from those that compute for themselves. */
@@ -23,6 +24,7 @@ class SharedExecutionTest {
     private final CountingStore store = new CountingStore();
     private final SharedExecution shared = new SharedExecution(() -> store, SESSIONS, TICKS);
 
+    @Tag("ci")
     @Property(tries = 60, seed = "1")
     void eachReplicaHasTheResultsAndStatesThatItWouldComputeAlone(@ForAll long seed) {
         Random random = new Random(seed);

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Checks random runs with every kind of node fault against the model of an {@link Auditor}. */
 class AuditedRunTest {
@@ -18,6 +19,7 @@ class AuditedRunTest {
     private static final int ACTIONS = 60;
     private static final long ACTIONS_NANOS = 30_000;
 
+    @Tag("ci")
     @Property(tries = 200, seed = "1")
     void everyCallbackTakesPlaceWhenItMustAndNoMessageIsLostOrDoubled(@ForAll long seed, @ForAll boolean shuffled) {
         Simulation simulation = audited(seed, shuffled, Simulation::run);
@@ -32,6 +34,7 @@ class AuditedRunTest {
                 .isEqualTo(StopReason.IDLE);
     }
 
+    @Tag("ci")
     @Property(tries = 50, seed = "1")
     void howARunIsDrivenDoesNotMatter(@ForAll long seed, @ForAll boolean shuffled) {
         Simulation whole = audited(seed, shuffled, Simulation::run);

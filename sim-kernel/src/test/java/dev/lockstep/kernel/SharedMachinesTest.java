@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class SharedMachinesTest {
         assertThat(meanWaitNanos()).isCloseTo(load * MILLI_NANOS / (2 * (1 - load)), withinPercentage(5));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"0.2", "1", "20"})
     void groupCommitHasTheUtilizationAndLatencyOfABatchServer(double syncsPerFsync) {

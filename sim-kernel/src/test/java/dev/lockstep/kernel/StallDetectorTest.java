@@ -37,7 +37,7 @@ class StallDetectorTest {
         return simulation;
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"2, 0, 1, has stalled", "5000, 1, 1, has stalled", "2, 250000, 3, message storm"})
     void aRunawayEndsAfterAFewMillionEvents(int nodes, long delayNanos, int copies, String message) {
@@ -49,6 +49,7 @@ class StallDetectorTest {
         assertThat(simulation.events()).isLessThan(12_000_000);
     }
 
+    @Tag("ci")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "one instant, 1, 0, 10, 5000000, 60, true",

@@ -23,6 +23,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyValueModelTest {
@@ -62,6 +63,7 @@ class KeyValueModelTest {
         assertThat(words()).isEqualTo("it observes what #0 wrote, but that value had been overwritten, as #1 shows");
     }
 
+    @Tag("ci")
     @Test
     void aHundredThousandAppendsWithReadsAreDecidedWithoutAnyHelp() {
         Value all = Value.of("");
@@ -75,6 +77,7 @@ class KeyValueModelTest {
     }
 
     /** For any values, the verdict equals that of a brute-force search, even if the checker takes a shortcut. */
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 3_000, seed = "1")
     void theVerdictIsThatOfTryingAllOrders(@ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int operations) {
         Random random = new Random(seed);

@@ -8,6 +8,7 @@ import dev.lockstep.node.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ValueTest {
@@ -48,6 +49,7 @@ class ValueTest {
     }
 
     /** If every append copied the text, this test would copy 300 GB. */
+    @Tag("ci")
     @Test
     void aHundredThousandStepsOfTwoCopiesAreComparedOneByOne() {
         Value one = Value.of("");

@@ -56,6 +56,7 @@ class DistributionTest {
         assertThat(distance(expected, samples)).isLessThan(ACCEPTED / Math.sqrt(SAMPLES));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("distributions")
     void theMeanIsThatOfTheSamplesAndOfTheTextbook(Distribution distribution, RealDistribution expected) {
@@ -67,6 +68,7 @@ class DistributionTest {
         assertThat(distribution.mean()).isCloseTo(expected.getNumericalMean(), within(1e-9));
     }
 
+    @Tag("ci")
     @Test
     void theTailsOfTheNormalDistributionAreRight() {
         double from = 3.6;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import org.apache.commons.math3.distribution.ChiSquaredDistribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ class MixTest {
      */
     private static final long[] STEPS = {1, 1_000, 1_000_000_000, 1L << 20, 1L << 32, 1L << 46};
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void drawsOfNeighbouringKeysAreUniform(Keyed keyed) {
@@ -61,6 +63,7 @@ class MixTest {
     }
 
     /** A serial test on the high (and the low) nibbles of the values for consecutive keys. */
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void drawsOfNeighbouringKeysAreIndependentInPairs(Keyed keyed) {
@@ -108,6 +111,7 @@ class MixTest {
      * fraction has a standard deviation of 1/128. The probability that any of the 20,480 fractions is off by 6 standard
      * deviations is 4e-5.
      */
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void eachBitOfAKeyFlipsHalfOfTheBits(Keyed keyed) {

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /** Model-checks the two synchronization points between threads, under every interleaving within the checker's bound. */
 @Tag("slow")
+@Tag("full")
 class InterleavingsTest {
 
     private static final int SCHEDULES = 400;
 
-    @Tag("full")
     @Test
     void mailThatComesWhileATurnEndsIsRead() {
         check(() -> {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.host.DiskModel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class ResourceSamplerTest {
 
+    @Tag("ci")
     @Test
     void eachSecondOfARunIsSampled() {
         RealTimeHost[] host = new RealTimeHost[1];

@@ -10,6 +10,7 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class ResourceUseTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void collectionsAreCountedAndTheHeapAfterThemIsKnown(boolean watch) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * large run, so it needs no recorded reference and does not depend on the host.
  */
 @Tag("slow")
+@Tag("full")
 @Isolated("the counters are global")
 class WorkGrowthTest {
 
@@ -137,7 +138,6 @@ class WorkGrowthTest {
                 () -> assertGrowth(NODE_FACTOR, "event", small.perEvent(), large.perEvent()));
     }
 
-    @Tag("full")
     @ParameterizedTest(name = "{0}, threads={1}")
     @MethodSource("faults")
     void workDoesNotGrowWithTheNumberOfFaults(Family faults, int threads) throws ReflectiveOperationException {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class HistoryStoreTest {
         assertThat(SpooledSession.files(new HistoryFiles(file()))).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void aSpoolFileThatComesAgainAddsNothing() throws IOException {
         RecordedRuns.record(file(), 3);
@@ -52,6 +54,7 @@ class HistoryStoreTest {
         assertThat(figures()).isEqualTo(3);
     }
 
+    @Tag("ci")
     @Test
     void aSessionThatIsUnderWayIsThereAsFarAsItHasCome() throws IOException {
         try (Recorder recorder = RecordedRuns.begin(file(), 3)) {
@@ -171,6 +174,7 @@ class HistoryStoreTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void trendsGoFromPeriodToPeriodAndMeasureTheSimulatorToo() {
         RecordedRuns.record(file(), 2);

@@ -34,6 +34,7 @@ class TrendQueriesTest {
         assertThatThrownBy(() -> trends("electons")).hasMessageContaining("did you mean elections?");
     }
 
+    @Tag("ci")
     @Test
     void aMissingMetricIsAnAlertAndAnOldDefinitionIsNot() {
         record("nodes: 3", "nodes: 3", "nodes: 3");
@@ -53,6 +54,7 @@ class TrendQueriesTest {
         assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
     }
 
+    @Tag("ci")
     @Test
     void correctedDefinitionsOfAvailabilityAndFailuresAreNoRegression() {
         record("nodes: 3", "nodes: 3");
@@ -86,6 +88,7 @@ class TrendQueriesTest {
         assertThat(trend.warnings()).hasSize(2).allMatch(warning -> warning.contains("redefined"));
     }
 
+    @Tag("ci")
     @Test
     void aValueThatBecomesALowerBoundIsAnAlert() {
         recordTwoPeriods(

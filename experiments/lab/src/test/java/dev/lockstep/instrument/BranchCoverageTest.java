@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class BranchCoverageTest {
         assertThat(capsules(covered)).hasSize(1).isEqualTo(capsules(plain));
     }
 
+    @Tag("ci")
     @Test
     void aFailedRunWithRoundsKeepsTheBranchCoverage() {
         Scenario scenario = Scenario.fromYaml("{protocol: raft}");

@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class ByzantineSequencerTest {
                 .contains("agreement");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"equivocation", "structural", "twins"})
     void noAttackBreaksAgreementIfReplicasVoteOnce(String behaviour) {

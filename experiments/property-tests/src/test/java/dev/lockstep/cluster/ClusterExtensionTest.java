@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class ClusterExtensionTest {
                 .isEqualTo(2);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "swallowsAViolation, violation of stored-stays",

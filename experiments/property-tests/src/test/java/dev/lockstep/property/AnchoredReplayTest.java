@@ -16,6 +16,7 @@ import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Other timeouts stand for changed code: elections take place at other times, and other servers win them. */
@@ -23,11 +24,13 @@ class AnchoredReplayTest {
 
     private static final long SEED = 1;
 
+    @Tag("ci")
     @Test
     void theSameRunIsFoundFirst() {
         assertThat(LastingReplay.of(shrunk(), ProgressListener.NONE).outcome()).isEqualTo(LastingReplay.Outcome.EXACT);
     }
 
+    @Tag("ci")
     @Test
     void theSamePlanMayStillDo() {
         LastingReplay replay = LastingReplay.of(electingWithin(shrunk(), "200ms", "400ms"), ProgressListener.NONE);
@@ -36,6 +39,7 @@ class AnchoredReplayTest {
         assertThat(replay.replay().differences()).isNotEmpty();
     }
 
+    @Tag("ci")
     @Test
     void aCrashFollowsTheLeaderWhenElectionsTakeLonger() {
         Capsule changed = electingWithin(shrunk(), "4s", "5s");

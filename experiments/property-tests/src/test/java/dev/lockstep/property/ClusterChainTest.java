@@ -21,6 +21,7 @@ class ClusterChainTest {
     @TempDir
     Path diagrams;
 
+    @Tag("ci")
     @Test
     void correctGroupsOfPbftPassAndTheirChecksAreReported() {
         PropertyRun run = PropertyRun.of(Correct.class, diagrams);
@@ -28,6 +29,7 @@ class ClusterChainTest {
         assertThat(run.printed()).containsPattern("linearizability +.*passed");
     }
 
+    @Tag("ci")
     @Test
     void aViolatedInvariantShrinksToAFewSteps() {
         PropertyRun run = PropertyRun.of(Hasty.class, diagrams);

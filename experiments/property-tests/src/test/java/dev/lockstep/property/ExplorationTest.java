@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,12 +36,14 @@ class ExplorationTest {
         return Exploration.of(file).runs(3).set(fields).saveTo(directory);
     }
 
+    @Tag("ci")
     @Test
     void aCorrectSystemPassesEveryRun() {
         assertThat(exploration("options.breakAfter=1000000").check().runs().total())
                 .isEqualTo(3);
     }
 
+    @Tag("ci")
     @Test
     void aFailureIsShrunkAndExplainedAlikeForAnyNumberOfJobs() {
         Throwable failure = catchThrowable(exploration("options.breakAfter=3").jobs(1)::check);
@@ -63,6 +66,7 @@ class ExplorationTest {
         assertThatThrownBy(() -> exploration().shrinkFor(Duration.ZERO)).hasMessageStartingWith("shrinkFor=");
     }
 
+    @Tag("ci")
     @Test
     void theEventLimitIsNotAFailureOfTheSystem() {
         assertThatThrownBy(exploration("eventLimit=5")::check)

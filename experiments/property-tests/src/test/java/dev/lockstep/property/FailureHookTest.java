@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class FailureHookTest {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @Test
     void whatFailsAlwaysShrinksToAnUneventfulRun() throws IOException {
         PropertyRun run = run(Broken.Always.class);
@@ -51,6 +53,7 @@ class FailureHookTest {
         assertThat(picture).exists();
     }
 
+    @Tag("ci")
     @Test
     void whatExceedsFortyLinesIsOnlyInTheReport() {
         PropertyRun run = run(Broken.Verbose.class);
@@ -65,6 +68,7 @@ class FailureHookTest {
         assertThat(report).content().contains("at 50ms", "line 0\n".repeat(100), "the root cause", "at net.jqwik");
     }
 
+    @Tag("ci")
     @Test
     void shrinkingAttemptsPrintNothingAndStandardOutputHasNoReportOfJqwik() {
         PropertyRun run = run(Broken.UndecidedWhileShrinking.class);
@@ -91,6 +95,7 @@ class FailureHookTest {
                 .contains("note: no Byzantine faults were generated", "add FaultKind.OTHER");
     }
 
+    @Tag("ci")
     @Test
     void fieldsCanBeFixedAndWhatIsDrawnIsCounted() {
         PropertyRun run = run(Broken.FixedAndCounted.class);
@@ -99,6 +104,7 @@ class FailureHookTest {
         assertThat(run.printed()).contains("kinds of faults", "actions");
     }
 
+    @Tag("ci")
     @Test
     void shrinkingKeepsToTheCheckThatWasBrokenFirst() throws IOException {
         run(Broken.TwoFlaws.class);
@@ -174,6 +180,7 @@ class FailureHookTest {
         assertThat(files()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void anAssertionOfThePropertyItselfLeavesTheRunThatItIsAbout() throws IOException {
         PropertyRun run = run(Broken.OwnAssertionOfARun.class);
@@ -188,6 +195,7 @@ class FailureHookTest {
                 .contains(onlyFile().toString());
     }
 
+    @Tag("ci")
     @Test
     void anAssertionAboutTwoRunsLeavesBoth() throws IOException {
         PropertyRun run = run(Broken.TwoRuns.class);

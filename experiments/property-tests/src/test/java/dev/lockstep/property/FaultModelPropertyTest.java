@@ -6,12 +6,14 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.statistics.Statistics;
 
 @Domain(LockstepDomain.class)
 final class FaultModelPropertyTest {
 
+    @Tag("ci")
     @Property(tries = 30, seed = "1")
     void generatedScenariosObeyTheirFaultModel(
             @ForAll

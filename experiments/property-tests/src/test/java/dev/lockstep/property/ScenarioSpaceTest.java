@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.jqwik.api.Shrinkable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioSpaceTest {
@@ -44,6 +45,7 @@ class ScenarioSpaceTest {
     @Simulated(protocol = "raft", liveness = true, kinds = FaultKind.CRASH, set = "checks.leaks=true")
     private static final class LiveWithLeakCheck {}
 
+    @Tag("ci")
     @Test
     void theLeakCheckCanBeSetAndLivenessThenAddsEnoughLoad() {
         assertThat(sample(WithLeakCheck.class, 5))

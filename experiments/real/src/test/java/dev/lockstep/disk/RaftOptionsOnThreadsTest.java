@@ -42,7 +42,7 @@ class RaftOptionsOnThreadsTest {
             duration: 60s
             """);
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aClusterWithAWitnessAndAttachedClientsServesOverTcpAndFiles(@TempDir Path directory) {
         List<String> complaints = new CopyOnWriteArrayList<>();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class RestartFromFilesTest {
     @TempDir
     private Path directory;
 
+    @Tag("ci")
     @Test
     void eachRunIsServedWithLaterTimestampsAndNewOperationIds() {
         // the first client's clock is ahead, so the order of timestamps does not depend on how fast threads start

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -164,6 +165,7 @@ class TcpTransportTest {
         assertThat(host.traffic().drops()).contains(new Traffic.Drops(DropReason.QUEUE_FULL, 6));
     }
 
+    @Tag("ci")
     @Test
     void bytesFromElsewhereCloseTheirConnectionAndHurtNobody() {
         host.schedule(0, at -> {

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HtmlWriterTest {
@@ -46,6 +47,7 @@ class HtmlWriterTest {
         assertThat(html).doesNotContain("<script").doesNotContain("script-src").hasSizeLessThan(10_000);
     }
 
+    @Tag("ci")
     @Test
     void theNoticeOfTheLibraryIsKept() {
         assertThat(HtmlWriter.write(Pages.everything())).contains("Licensed to the Apache Software Foundation");

@@ -12,6 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 class PageProperties {
 
@@ -21,6 +22,7 @@ class PageProperties {
     private static final int ELEMENTS = count(HtmlWriter.write(pageOf("plain")), "<");
 
     @FullSample(tries = 60)
+    @Tag("ci")
     @Property(tries = 25, seed = "1")
     void anyTextIsReadBackFromHtmlAndAddsNoElement(@ForAll("texts") String text) {
         String html = HtmlWriter.write(pageOf(text));

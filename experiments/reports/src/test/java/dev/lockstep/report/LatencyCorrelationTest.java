@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,7 @@ class LatencyCorrelationTest {
     }
 
     /** At the nominal rate of 5 %, more than 35 of 400 has a probability of about 0.001. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.8, 0.95})
     void independentSeriesRarelyRise(double memory) {

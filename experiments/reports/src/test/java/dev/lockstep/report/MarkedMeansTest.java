@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class MarkedMeansTest {
         assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.CLIFF);
     }
 
+    @Tag("ci")
     @Test
     void anElectedLeaderAcrossRegionsMakesLatencyUnreliable() {
         save("other", "network: {topology: {regions: {names: [us-east-1, us-west-2]}}}");
@@ -65,6 +67,7 @@ class MarkedMeansTest {
         assertThat(String.join(" ", report.warnings())).contains("leader is elected", "at least 20 seeds");
     }
 
+    @Tag("ci")
     @Test
     void tuningFollowsAnUnreliableGainButDoesNotConfirmIt() {
         Scenario scenario = raft("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}");
@@ -81,6 +84,7 @@ class MarkedMeansTest {
                 .doesNotContain("DOES NOT SHOW");
     }
 
+    @Tag("ci")
     @Test
     void healthyClustersDifferSignificantlyAndHaveErrorBars() {
         ExperimentResult result = Experiment.of(raft(""))

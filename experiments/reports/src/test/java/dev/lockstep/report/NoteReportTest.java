@@ -57,7 +57,7 @@ class NoteReportTest {
                 .bind(LockstepMapper.json().toTree(Map.of("stopped", "TIME_LIMIT", "caveats", notes)), RunNotes.class);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -111,7 +111,7 @@ class NoteReportTest {
                 .isEqualTo(isNoted);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theRegionsOfTheLeadersAreCounted() {
         assertThat(new NoteReport(counts("protocol: pbft, " + WAN)).lines())
@@ -119,6 +119,7 @@ class NoteReportTest {
                 .anyMatch(line -> line.contains("pbft's first primary is fixed in us-east-1 in 2 runs"));
     }
 
+    @Tag("ci")
     @Test
     void aJavaProgramIsToldTheLeadersRegionButNoOptions() {
         RunResult result = Runner.run(Scenario.fromYaml("{protocol: pbft, " + WAN + "}"), 1);

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RunSummaryTest {
 
+    @Tag("ci")
     @Test
     void aRunWithManyFaultsShowsTheMainMetricsAndCountsTheFaultsThatDoNotFit() {
         String faults = IntStream.range(1, 41)

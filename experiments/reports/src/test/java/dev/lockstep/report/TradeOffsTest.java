@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The columns are named a, b and c. */
@@ -75,6 +76,7 @@ class TradeOffsTest {
                 .isEqualTo("a lost acknowledged writes under faults with 1 of 2 seeds.");
     }
 
+    @Tag("ci")
     @Test
     void aProtocolWhoseIntervalIsBelowAnotherIsNeverACandidate() {
         Random random = new Random(1);

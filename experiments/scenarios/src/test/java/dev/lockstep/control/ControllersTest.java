@@ -290,7 +290,7 @@ class ControllersTest {
                 .hasMessageContaining(message);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void adaptiveLoadFindsTheCapacityFromBelowAndFromAbove() {
         for (int rate : List.of(40, 600)) {

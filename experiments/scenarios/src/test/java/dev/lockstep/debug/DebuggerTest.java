@@ -9,6 +9,7 @@ import dev.lockstep.story.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DebuggerTest {
@@ -71,6 +72,7 @@ class DebuggerTest {
         assertThat(debugger.event()).isEqualTo(60);
     }
 
+    @Tag("ci")
     @Test
     void withoutOneLiarNothingFails() {
         Futures futures = debugger.withoutFault(1, ProgressListener.NONE);

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checking in batches and discarding the verified prefix, compared with checking the whole history. */
@@ -43,6 +44,7 @@ class IncrementalCheckTest {
     private long nowNanos;
     private long nextId;
 
+    @Tag("ci")
     @Test
     void withUniqueValuesTinyBatchesGiveTheVerdictOfTheWholeHistory() {
         List<Verdict> verdicts = new ArrayList<>();
@@ -55,6 +57,7 @@ class IncrementalCheckTest {
         assertThat(Collections.frequency(verdicts, Verdict.PASSED)).isGreaterThan(SEEDS / 4);
     }
 
+    @Tag("ci")
     @Test
     void withDeletesAndRepeatedValuesTheVerdictIsRarelyUndecidedAndNeverWrong() {
         int differing = 0;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.zip.Inflater;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.HdrHistogram.Histogram;
@@ -29,6 +30,7 @@ class LatencyHistogramTest {
         return LatencyHistogram.of(histogram);
     }
 
+    @Tag("ci")
     @Property(tries = 200, seed = "1")
     void itsTextHasAllOfIt(@ForAll List<@LongRange(max = LONGEST_NANOS) Long> nanos) {
         LatencyHistogram written = of(nanos);
@@ -39,6 +41,7 @@ class LatencyHistogramTest {
         assertThat(read.text()).isEqualTo(written.text());
     }
 
+    @Tag("ci")
     @Property(tries = 200, seed = "1")
     void runsAddUpToTheOperationsOfAllInAnyOrder(
             @ForAll List<@LongRange(max = LONGEST_NANOS) Long> one,

@@ -126,6 +126,7 @@ class LeakCheckTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aNodeThatIsNotSampledPreventsAPass() {
         assertVerdict(scenario(Keeps.TICKS_OF_NODE_40, "nodes=41"), CheckStatus.FAILED, " 40, ticks");
         assertVerdict(scenario(Keeps.NOTHING, "clients=65"), CheckStatus.UNDECIDED, "only 66 of 67 nodes");
@@ -151,6 +152,7 @@ class LeakCheckTest {
 
     @ParameterizedTest
     @Tag("slow")
+    @Tag("full")
     @CsvSource({"2h, PASSED", "20m, PASSED", "8m, UNDECIDED"})
     void aCacheThatBecomesFullIsNotAccused(String duration, CheckStatus status) {
         assertVerdict(scenario(Keeps.CACHE, "duration=" + duration), status, "");
@@ -180,6 +182,7 @@ class LeakCheckTest {
         assertThat(leaks(Runner.run(scenario, 1).checks()).status()).isNotEqualTo(CheckStatus.FAILED);
     }
 
+    @Tag("full")
     @Test
     void aBacklogIsNotAccused() {
         assertVerdict(scenario(Keeps.BACKLOG), CheckStatus.UNDECIDED, "does not keep up with the load");
@@ -195,6 +198,7 @@ class LeakCheckTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aRestartDoesNotHideALeak() {
         String restart = "faults=[{crash: {node: 1, at: 270s, restartAfter: 1s}}]";
         assertVerdict(scenario(Keeps.TICKS_OF_ONE_NODE, restart), CheckStatus.FAILED, "ticks");
@@ -247,6 +251,7 @@ class LeakCheckTest {
                 "not steady");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"CHAIN", "STATIC_LIST"})
     void aLeakReplaysFromItsCapsule(Keeps keeps) {

@@ -21,6 +21,7 @@ class EtcdConnectionsTest {
     private static final String SHARED = "replication: {separateConnections: false}";
     private static final String COMPACTING = "snapshots: {everyEntries: 5, trailingEntries: 0, chunkBytes: 100000}";
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"5, 1, 100, 110", "6, 1, 200, 400", "6, 2, 200, 400"})
     void heartbeatsDoNotKeepTheWindowOfTheEntriesOpen(int revision, int groups, double minMillis, double maxMillis) {
@@ -31,6 +32,7 @@ class EtcdConnectionsTest {
         assertThat(sent(result, "Rejected")).isZero();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -54,6 +56,7 @@ class EtcdConnectionsTest {
         assertThat(run("", fields).measures().get("highestTerm").intValue()).isEqualTo(1);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"", COMPACTING, "quiescence: {enabled: true}", "elections: {adaptive: {enabled: true}}"})
     void aFollowerGetsTheEntriesThatItMissedWithoutAFurtherWrite(String options) {

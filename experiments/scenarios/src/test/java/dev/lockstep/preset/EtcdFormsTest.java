@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class EtcdFormsTest {
         assertRead(tree(settings));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"""
         # the member's timers

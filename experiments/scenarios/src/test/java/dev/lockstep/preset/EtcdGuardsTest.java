@@ -7,6 +7,7 @@ import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ class EtcdGuardsTest {
     }
 
     /** The log would move past the snapshot during its transfer if compaction did not pause. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"3.5, 0", "3.6, 1"})
     void onlyEtcd36CompactsBeforeTheSnapshotCountAndOneSnapshotSuffices(String version, int installed) {

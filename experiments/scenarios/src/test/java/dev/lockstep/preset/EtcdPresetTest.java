@@ -13,6 +13,7 @@ import dev.lockstep.scenario.Verdicts;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class EtcdPresetTest {
         assertThat(result.latency().p50Millis()).isCloseTo(measuredMillis, withinPercentage(10));
     }
 
+    @Tag("ci")
     @Test
     void writesThatWereForwardedToADeadLeaderFailAfterSevenSeconds() {
         String crash = "faults: [{crash: {node: 0, at: 2s}}]";
@@ -60,6 +62,7 @@ class EtcdPresetTest {
     }
 
     /** The follower that ticks first draws the shortest of five timeouts in a fifth of the runs, and the other's lease still holds. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"false, 2, 8", "true, 0, 1"})
     void withoutPreVoteTheLeaderLeaseCausesSecondElections(boolean preVote, long min, long max) {
@@ -91,6 +94,7 @@ class EtcdPresetTest {
         assertThat(result.latency().maxMillis()).isLessThan(100);
     }
 
+    @Tag("ci")
     @Test
     void underRandomFaultsItIsLinearizableAndRecovers() {
         Scenario scenario = etcd(

@@ -70,6 +70,7 @@ class MemberlistPresetTest {
      * 7 others and then to 1, so gossip misses some member with a probability of about 7 * (4/7 * 6/7)^7, which is 0.047. The bounds
      * on that fraction are three standard errors, which 0.3 % of all seeds would exceed.
      */
+    @Tag("ci")
     @Test
     void eventsAmongEightAgentsHaveTheMedianAndTheTailOfSerf() {
         Map<String, Number> metrics = run(EVENTS).measures();
@@ -126,6 +127,7 @@ class MemberlistPresetTest {
                 .isEqualTo(result.operations().invoked());
     }
 
+    @Tag("ci")
     @Test
     void theFallbackPingPreventsFalseSuspicionsUnderLoss() {
         String lossy = "network: {loss: 0.1}, duration: 200s, settings: {IndirectChecks: 1, DisableTcpPings: ";

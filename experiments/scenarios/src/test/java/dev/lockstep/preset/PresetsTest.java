@@ -10,6 +10,7 @@ import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class PresetsTest {
                 .isFalse();
     }
 
+    @Tag("ci")
     @Test
     void ignoredSettingsAreNamedAlsoAfterTheScenarioWasStored() {
         Scenario scenario =

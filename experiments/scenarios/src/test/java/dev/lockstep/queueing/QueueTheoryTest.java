@@ -9,6 +9,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class QueueTheoryTest {
     }
 
     /** A million draws: the standard error of the second moment is below 0.5 % for each of these. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

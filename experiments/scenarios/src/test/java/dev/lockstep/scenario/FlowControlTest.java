@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.lockstep.measure.OperationCounts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class FlowControlTest {
             duration: 50s
             """;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
     void aBacklogOfLargeValuesDrains(String protocol) {
@@ -31,6 +33,7 @@ class FlowControlTest {
         assertThat(result.measures()).doesNotContainKey(STORM);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"protocol: raft", "protocol: pbft"})
     void withoutFlowControlItCausesAStormAtTheNic(String protocol) {
@@ -39,6 +42,7 @@ class FlowControlTest {
                 .containsKey(STORM);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

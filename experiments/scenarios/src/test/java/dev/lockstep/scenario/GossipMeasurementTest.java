@@ -9,6 +9,7 @@ import dev.lockstep.protocol.LowerBound;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class GossipMeasurementTest {
         return Objects.requireNonNull(values.get(name)).doubleValue();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

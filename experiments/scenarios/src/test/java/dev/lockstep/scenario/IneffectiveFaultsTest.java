@@ -9,6 +9,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.story.Recording;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class IneffectiveFaultsTest {
                 .isNull();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -113,6 +115,7 @@ class IneffectiveFaultsTest {
         assertThat(run(RAFT + BACKGROUND + "- " + fault).faults()).hasSize(4).allMatch(FaultWindow::hadEffect);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft"})
     void removingTheIneffectiveFaultsOfARandomPlanChangesNothing(String protocol) {

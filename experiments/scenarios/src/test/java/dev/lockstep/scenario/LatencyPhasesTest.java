@@ -8,6 +8,7 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.PhaseLatency;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class LatencyPhasesTest {
         assertThat(slow.get(5).meanMillis()).isCloseTo(fast.get(5).meanMillis(), within(2.0));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"1, raft", "2, raft", "3, raft", "4, raft", "1, pbft", "2, pbft", "3, pbft", "4, pbft"})
     void thePhasesOfAllOperationsAddUpToTheirLatencyUnderFaults(long seed, String protocol) {
@@ -153,6 +155,7 @@ class LatencyPhasesTest {
         assertThat(phases("{protocol: echo, duration: 3s}", 1)).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void manyOperationsAtATimeAreAllFollowed() {
         List<Long> followed = new ArrayList<>();

@@ -10,6 +10,7 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.network.LinkTransport;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,6 +149,7 @@ class LinkLimitsTest {
         assertThat(result.violations().toString()).contains("no progress since");
     }
 
+    @Tag("ci")
     @Test
     void aThrottledFollowerDoesNotLetAStallOfTheOthersPass() {
         RunResult result = Runner.run(Scenario.fromYaml("""

@@ -14,6 +14,7 @@ import dev.lockstep.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +83,7 @@ class PreloadTest {
                 .isZero();
     }
 
+    @Tag("ci")
     @Test
     void onlyAWipedPbftReplicaFetchesAllRecords() {
         String crash =

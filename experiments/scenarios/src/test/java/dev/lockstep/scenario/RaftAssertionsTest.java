@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server's assertions report its own bugs, and not the damage that faults outside the model cause. */
@@ -22,6 +23,7 @@ class RaftAssertionsTest {
               - crash: {node: 0, at: 5s, restartAfter: 10ms, disk: WIPE}
             """;
 
+    @Tag("ci")
     @Test
     void lostCommittedEntriesViolateAnInvariantAndNoAssertion() {
         ScenarioTree tree = ScenarioTree.parse(LOST_ENTRIES);

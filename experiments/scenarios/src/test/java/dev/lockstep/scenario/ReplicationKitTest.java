@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class ReplicationKitTest {
         return "options: {stateMachine: '" + type.getName() + "'}";
     }
 
+    @Tag("ci")
     @Test
     void aLeakInAHostedLibraryIsNamed() {
         RunResult result = Runner.run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class RollingRestartTest {
                 .toList();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -54,6 +56,7 @@ class RollingRestartTest {
         assertThat(restarted(Runner.run(scenario, 1))).containsExactlyInAnyOrder("0", "1", "2", "0", "1", "2");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {"protocol: raft, nodes: 3", "protocol: pbft, nodes: 4", "protocol: raft, nodes: 6, groups: 2"})

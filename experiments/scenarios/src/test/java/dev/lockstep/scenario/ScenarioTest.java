@@ -20,6 +20,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ class ScenarioTest {
     private static final JsonSchema SCHEMA =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ScenarioSchema.create());
 
+    @Tag("ci")
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void yamlAndBuilderGiveTheSameValue(@ForAll("scenarios") Scenario scenario) {
         assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
@@ -36,6 +38,7 @@ class ScenarioTest {
         assertThat(ScenarioTree.of(scenario).bind()).isEqualTo(scenario);
     }
 
+    @Tag("ci")
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void theSchemaAcceptsEveryScenario(@ForAll("scenarios") Scenario scenario) {
         assertThat(validate(scenario.toYaml())).isEmpty();

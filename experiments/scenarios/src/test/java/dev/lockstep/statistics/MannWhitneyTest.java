@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.random.Mix;
 import org.apache.commons.math3.stat.inference.MannWhitneyUTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MannWhitneyTest {
@@ -62,6 +63,7 @@ class MannWhitneyTest {
                 .isEqualTo(1);
     }
 
+    @Tag("ci")
     @Test
     void largeSamplesAgreeWithTheNormalApproximation() {
         double[] first = new double[60];

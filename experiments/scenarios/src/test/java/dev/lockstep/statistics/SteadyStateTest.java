@@ -57,6 +57,7 @@ class SteadyStateTest {
      * Waits in an M/M/1 queue that begins empty, at load 0.85: busy periods at the beginning are no warm-up. Of 250 intervals 242
      * cover at least but for about one in 200 cases if 98.5 % do.
      */
+    @Tag("ci")
     @Test
     void shortRunsOfABusyQueueCoverItsMeanWait() {
         int covered = 0;

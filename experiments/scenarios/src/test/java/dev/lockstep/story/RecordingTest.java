@@ -57,6 +57,7 @@ class RecordingTest {
         assertThat(sentences).isSortedAccordingTo((a, b) -> Long.compare(a.timeNanos(), b.timeNanos()));
     }
 
+    @Tag("ci")
     @Test
     void aViolationOfOneGroupHasNodeIdsOfTheRunAndAStoryOfThatGroup() {
         Scenario scenario = Scenario.fromYaml("""
@@ -110,12 +111,14 @@ class RecordingTest {
                 .isEqualTo(Runner.run(TwoLiars.scenario(), 1).fingerprint());
     }
 
+    @Tag("ci")
     @Test
     void aPageTakesTextForText() throws IOException {
         String page = written("page.html");
         assertThat(page).contains("two &lt;b&gt;liars&lt;/b&gt;").doesNotContain("<b>liars");
     }
 
+    @Tag("ci")
     @Test
     void theSameRunGivesTheSameBytes() throws IOException {
         String first = written("one.html");

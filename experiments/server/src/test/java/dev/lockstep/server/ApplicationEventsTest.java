@@ -139,6 +139,7 @@ final class ApplicationEventsTest {
                 .doesNotContain("1 acquired lock=job token=3");
     }
 
+    @Tag("ci")
     @Test
     void aTriggerForAMisspelledEventGetsASuggestion() {
         Scenario scenario = scenario("faults=[{trigger: {when: EMIT, type: aquired, inject: [{kill: {node: self}}]}}]");

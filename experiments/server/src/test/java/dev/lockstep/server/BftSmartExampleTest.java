@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example's scenario and client against a stand-in, because BFT-SMaRt publishes no artifact. */
-@Tag("ci")
+@Tag("full")
 final class BftSmartExampleTest {
     @TempDir
     private static Path directory;
@@ -71,7 +71,6 @@ final class BftSmartExampleTest {
         assertThat(run().fingerprint()).isEqualTo(result.fingerprint());
     }
 
-    @Tag("full")
     @Test
     void quorumsThatDoNotIntersectViolateLinearizability() throws Exception {
         assertThat(run("options.variables.f=3", "workload.closedLoop.thinkTime=1s")

@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ final class IntendedExitsTest {
         return result.measures().get("nodeFailures").longValue();
     }
 
+    @Tag("ci")
     @Test
     void anUnexpectedExitShowsTheSettingThatAllowsIt() {
         assertThat(Runner.run(jobs(0, ""), 1).violations().get(0).detail())

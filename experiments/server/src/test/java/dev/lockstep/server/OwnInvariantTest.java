@@ -112,6 +112,7 @@ final class OwnInvariantTest {
                 .contains("emits published version=1", "emits published version=2");
     }
 
+    @Tag("full")
     @Test
     void aViolationInFinishShowsOldEventsAmongManyFaults() {
         assertThat(explanation(scenario(CatchesUp.class, """
@@ -140,6 +141,7 @@ final class OwnInvariantTest {
                 .containsOnly(CheckStatus.PASSED);
     }
 
+    @Tag("full")
     @Test
     void onlyRevisionSixGeneratesTriggersThatHitOtherNodes() {
         assertThat(victims("runtimeRevision=6")).contains("self", "peer", "0", "1");

@@ -67,6 +67,7 @@ final class RoundsTest {
                 .run();
     }
 
+    @Tag("full")
     @Test
     void aCorrectServerPassesEveryCheckAlthoughItLogsAlmostNothing() {
         Hunt hunt = explore(toy("none", "nodes=1", "options.log.forbidden=[]"), 3);
@@ -102,6 +103,7 @@ final class RoundsTest {
         assertThat(hunt.checks().checks()).noneMatch(check -> check.name().startsWith("known"));
     }
 
+    @Tag("full")
     @Test
     void anExecutorPlaysTheSameRounds() {
         Scenario scenario = toy("throws-then-drops", "nodes=1", "faultModel.nodes=[0]");

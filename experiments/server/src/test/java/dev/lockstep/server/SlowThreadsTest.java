@@ -14,6 +14,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fault slowThreads in scenarios. */
@@ -79,6 +80,7 @@ final class SlowThreadsTest {
                 .hasMessageContaining("threads=a( must be a regular expression");
     }
 
+    @Tag("ci")
     @Test
     void explorationGeneratesItOnlyForNodesWithThreads() {
         assertThat(isGenerated(TOY)).isTrue();

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class CheckCommandTest {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void bothHistoriesOfARunHaveTheVerdictOfTheRun(int records) throws IOException {

@@ -106,6 +106,7 @@ class DoctorCommandTest {
     }
 
     @Tag("slow")
+    @Tag("full")
     @Test
     void aRunThatDiffersFromJvmToJvmIsToldWithTheCallThatIsTheReason() throws Exception {
         Path scenario = Files.writeString(folder.resolve("leaky.yaml"), SCENARIO.formatted("SALTED_ORDER"));

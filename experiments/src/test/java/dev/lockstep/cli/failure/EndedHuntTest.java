@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is left of a hunt whose process is told to end. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class EndedHuntTest {
 
     @TempDir

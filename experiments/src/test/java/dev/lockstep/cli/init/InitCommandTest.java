@@ -98,6 +98,7 @@ class InitCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void theProtocolPassesExplorationAndFailsItWithTheBugOfTheReadme() throws IOException {
         Path project = directory.resolve("abd");
         execute(0, "init", project.toString());
@@ -123,6 +124,7 @@ class InitCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void theServerPassesItsScenarioAndFailsItWithTheBugOfTheReadme() throws IOException {
         assertThat(runServer("correct", "", 0)).containsPattern("linearizability +passed");
         assertThat(runServer("buggy", "sync(file.getParent());", 1)).contains("violation of linearizability");

@@ -77,6 +77,7 @@ class CalibrateCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void aScenarioThatNamesTheModelReproducesThePoints() throws IOException {
         Output output = calibrate("etcd-3.5", "--measurements=" + table(POINTS + "3,write,leader,1,1000000,5"));
         assertThat(output.exitCode).as(output.err).isZero();

@@ -52,6 +52,7 @@ class RealCommandTest {
                         "all checks held, on the record of ");
     }
 
+    @Tag("full")
     @Test
     void aFaultOutsideTheWindowIsNotedForBothRuns() {
         Output output = execute(
@@ -67,6 +68,7 @@ class RealCommandTest {
                 .containsPattern("note: 1 fault began outside the measurement window.*impact\\R");
     }
 
+    @Tag("full")
     @Test
     void anEtcdPresetRunsWithANoteOnItsWorkerThreads(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
@@ -78,6 +80,7 @@ class RealCommandTest {
         assertThat(output.out).containsPattern("note: replication.workerThreads added no threads.*\\(real threads\\)");
     }
 
+    @Tag("full")
     @Test
     void theWarmUpDoesNotInflateTheMessagesPerOperation() {
         Output output = execute("--warm-up=800ms", "--set", "duration=1s", "--json");
@@ -95,6 +98,7 @@ class RealCommandTest {
     }
 
     /** No event fits in a datagram, so only push-pull spreads them. The partition starts fallback pings. */
+    @Tag("full")
     @Test
     void theExtensionsOfSwimRunOverTcp(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("serf.yaml"), """
@@ -140,11 +144,13 @@ class RealCommandTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aPoolOfThreadsServesAllReplicas() {
         assertThat(execute("--pool", "2").out).contains("real threads for 400ms", "2 threads for all replicas");
     }
 
+    @Tag("full")
     @Test
     void theWarmUpIsPartOfTheWorkload() {
         Output output = execute("--set", "workload.openLoop.start=200ms", "--json");
@@ -152,12 +158,14 @@ class RealCommandTest {
         assertThat(real.get("measuredFromSeconds").doubleValue()).isEqualTo(0.25);
     }
 
+    @Tag("full")
     @Test
     void aWarmUpOfItsOwnComesFirstUnlessOneIsGiven() {
         assertThat(execute().out).contains("warmed up for ");
         assertThat(execute("--warm-up", "50ms").out).doesNotContain("warmed up");
     }
 
+    @Tag("full")
     @Test
     void whatWasNotMeasuredIsLeftBlank() {
         assertThat(execute("--set", "clients=0").out)
@@ -178,6 +186,7 @@ class RealCommandTest {
         assertThat(output.err).contains("throughput>1000000000");
     }
 
+    @Tag("full")
     @Test
     void whatIsAskedForIsKept(@TempDir Path folder) throws IOException {
         Path page = folder.resolve("real.html");
@@ -220,6 +229,7 @@ class RealCommandTest {
         assertThat(execute("--storage", folder.toString(), "--seed", "2").err).contains("safety is not checked: ");
     }
 
+    @Tag("full")
     @Test
     void jsonOutputHasBothSides() throws IOException {
         JsonNode comparison = LockstepMapper.json().readTree(executeUntilServed("--json").out);
@@ -244,6 +254,7 @@ class RealCommandTest {
                 .contains("node-failed", "planted failure", "into the run on real threads", "A CHECK FAILED");
     }
 
+    @Tag("full")
     @Test
     void faultsBehindTheEndAreLeftOutAndSaidSo() {
         Output output = execute(
@@ -284,6 +295,7 @@ class RealCommandTest {
         assertThat(output.out).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void noThreadIsLeft() {
         Set<Thread> before = threads();

@@ -27,6 +27,7 @@ class RealCryptographyTest {
     @TempDir
     private Path directory;
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"real", "predict"})
     void omittedCryptographyIsReportedAndNotSimulated(String command) throws IOException {
@@ -45,6 +46,7 @@ class RealCryptographyTest {
         assertThat(simulatedLatencyMillis()).isGreaterThan(SIGN_MILLIS);
     }
 
+    @Tag("full")
     @Test
     void aProtocolWithoutCryptographyGetsNoNote() throws IOException {
         assertThat(execute("real", "raft")).doesNotContain("digests");

@@ -121,6 +121,7 @@ class BenchCommandTest {
         assertThat(run.get("heap").get("mebibytes")).hasSize(100);
     }
 
+    @Tag("ci")
     @Test
     void aSlowedClusterIsToldWhatMayHelpWithACommandThatTriesIt() {
         Output output = execute(

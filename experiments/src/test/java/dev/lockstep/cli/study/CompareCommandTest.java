@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,6 +182,7 @@ class CompareCommandTest {
         assertThat(output.err).contains(message);
     }
 
+    @Tag("ci")
     @Test
     void pagesOpenWithChartsThatHaveLabelsAndTicksAtTheSweptValues() throws IOException {
         Path page = folder.resolve("page.html");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is left of a sweep whose process is told to end, or is ended without being asked. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("full")
 class EndedSweepTest {
 
     private static final int ENOUGH_ROWS = 5;
@@ -72,7 +73,6 @@ class EndedSweepTest {
         assertThat(rows("cells.csv").get(1)).startsWith("0," + runs + ",0,operationsPerSecond," + runs + ",");
     }
 
-    @Tag("full")
     @Test
     void aSweepThatIsKilledLeavesWholeRows() throws Exception {
         process.destroyForcibly().waitFor();

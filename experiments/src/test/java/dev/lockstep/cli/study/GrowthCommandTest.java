@@ -40,6 +40,7 @@ class GrowthCommandTest {
                 .noneMatch(comparison -> comparison.required("isFlagged").asBoolean());
     }
 
+    @Tag("ci")
     @Test
     void aFailedCheckFailsItsRow(@TempDir Path directory) {
         Path report = directory.resolve("growth.md");
@@ -49,7 +50,7 @@ class GrowthCommandTest {
         assertThat(report).content().contains("Growth benchmark", "answer-limit");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aRunThatExceedsItsBudgetIsUndecided() {
         Output output = execute(ONE_ROW + "echo --budget 1ns");
@@ -85,7 +86,7 @@ class GrowthCommandTest {
         assertThat(output.out).contains("n/a", "no client operations", "0 ok", "1 not applicable");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void oneMeasuredRowGivesAVerdict() {
         Output output = execute(ONE_ROW + "echo --condition mass-crash");

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class SweepCommandTest {
                 .isTrue();
     }
 
+    @Tag("ci")
     @Test
     void aFailedCheckGoesOnAndLeavesACapsuleThatReplays() throws IOException {
         Output output = sweep("--set", "options.breakAfter=0,100", "--seeds", "1..30", "--out", folder.toString());
@@ -269,6 +271,7 @@ class SweepCommandTest {
         assertThat(execute("sweep", file.toString()).err).contains("design.cells=0 must be between 1 and 100000");
     }
 
+    @Tag("ci")
     @Test
     void aDesignThatDrawsHasAsManyCellsAsItWasToldAndTellsHowLongItTakes() {
         Output output =
@@ -364,6 +367,7 @@ class SweepCommandTest {
         assertThat(folder.resolve("runs.csv")).hasBinaryContent(before);
     }
 
+    @Tag("ci")
     @Test
     void aLargeSweepSaysSoBeforeItsCellsAreChecked() {
         Output output = sweep("--set", "options.breakAfter=1..301 step 1", "--measure", "none-such");

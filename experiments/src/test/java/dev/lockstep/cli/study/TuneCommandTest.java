@@ -49,6 +49,7 @@ class TuneCommandTest {
         file = Files.writeString(folder.resolve("narrow.yaml"), NARROW);
     }
 
+    @Tag("full")
     @Test
     void aSecondSearchBeginsWithWhatTheHistoryKnows() {
         String[] words = {
@@ -69,6 +70,7 @@ class TuneCommandTest {
         assertThat(execute(others).out).as("only fields that may change are").doesNotContain("known ");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "settings.ELECTION_TIMEOUT=500..4000, 4000 -> ",
@@ -195,6 +197,7 @@ class TuneCommandTest {
         assertThat(json.get("steps").get(0).get("reason").textValue()).isEqualTo("meets the thresholds");
     }
 
+    @Tag("full")
     @Test
     void theHighestRateCanBeTheGoal() {
         Output output = run(

@@ -27,6 +27,7 @@ class ExecutionOrderResolverTest {
 
     private static final int NO_SEARCH = 1;
 
+    @Tag("ci")
     @Test
     void theOrderOfRaftsLogProvesARunUnderFaults() {
         Scenario scenario = scenario("raft-under-faults");
@@ -34,6 +35,7 @@ class ExecutionOrderResolverTest {
         assertThat(judge(scenario, order).isLinearizable()).isTrue();
     }
 
+    @Tag("ci")
     @Test
     void soItDoesWhenReadsDoNotPassThroughTheLogAndMembersComeAndGo() {
         Scenario scenario = scenario("raft-everything");
@@ -41,6 +43,7 @@ class ExecutionOrderResolverTest {
         assertThat(judge(scenario, order).isLinearizable()).isTrue();
     }
 
+    @Tag("ci")
     @Test
     void theOrderOfPbftsBatchesProvesARunThatExecutesTentatively() {
         Scenario scenario = scenario("pbft-under-faults");

@@ -25,6 +25,7 @@ class CoverageTest {
     /** The tolerance of 2 points is 5.8 standard errors: one of 48 exact intervals misses it with a probability below 0.001 %. */
     private static final int MANY = 4_000;
 
+    @Tag("ci")
     @Test
     void intervalsCoverTheTruthInAFewHundredSamples() {
         assertThat(coverage(normal(), 40, 300))

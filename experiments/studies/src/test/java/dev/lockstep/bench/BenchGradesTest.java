@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class BenchGradesTest {
         assertThat(grade(new BenchSuite(List.of(one)))).isEqualTo(expected);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"raft, 4s", "pbft, 1500ms", "pbft, 4s"})
     void aFrozenLeaderIsNoWarmUp(String protocol, String at) {

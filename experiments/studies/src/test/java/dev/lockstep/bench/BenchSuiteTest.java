@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class BenchSuiteTest {
         return grades;
     }
 
+    @Tag("ci")
     @Test
     void theStandardSuiteCanBeRunAndHasAllCategoriesAndProtocols() {
         BenchSuite standard = BenchSuite.standard();
@@ -122,6 +124,7 @@ class BenchSuiteTest {
                         "case five must differ from case three (also scaling=echo) only in nodes and clients, but differs in duration");
     }
 
+    @Tag("ci")
     @Test
     void efficiencyMemoryAndTimeToSpawnCanHaveTargets() {
         String ten =

@@ -152,6 +152,7 @@ class BottleneckAnalysisTest {
         assertThat(tried(diagnosis, "cards").meanGain()).isBetween(0.8, 1.2);
     }
 
+    @Tag("full")
     @Test
     void aSlowDiskIsTheLimit() {
         Diagnosis diagnosis = diagnose(raft("disk.fsync=8ms", "workload.closedLoop.outstanding=10"));
@@ -206,6 +207,7 @@ class BottleneckAnalysisTest {
         assertThat(suspects(diagnosis)).contains("timeouts");
     }
 
+    @Tag("full")
     @Test
     void clientsThatAskForLittleAreTheLimitOfASystemThatIsIdle() {
         Diagnosis diagnosis = diagnose(raft("network.topology.mesh.delay=2ms", "workload.closedLoop.outstanding=1"));
@@ -223,6 +225,7 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("CPU", diagnosis);
     }
 
+    @Tag("full")
     @Test
     void whereEverybodyGetsWhatTheyAskForLatencyCounts() {
         // in a shorter run, too few requests separate the p99 from a cliff
@@ -232,6 +235,7 @@ class BottleneckAnalysisTest {
         assertThatTheLimitIs("loss", diagnosis);
     }
 
+    @Tag("full")
     @Test
     void faultsAreWeighedByTakingThemAway() {
         Diagnosis diagnosis = diagnose(raft(
@@ -286,6 +290,7 @@ class BottleneckAnalysisTest {
                 .hasMessageStartingWith("--seeds 1 must be at least two");
     }
 
+    @Tag("full")
     @Test
     void aTimeoutThatDelaysFailoverIsNoAdviceEvenIfItSavesMessages() {
         Scenario scenario = ScenarioTree.parse(

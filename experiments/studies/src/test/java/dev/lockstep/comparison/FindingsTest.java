@@ -12,6 +12,7 @@ import java.util.function.ToDoubleBiFunction;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Figures are made up here: 100 and some noise, which both arms share, times a factor in each cell. */
@@ -74,6 +75,7 @@ class FindingsTest {
         assertThat(runs.compare(List.of("x"), "1..8").findings()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void armsThatDifferByChanceGiveAFindingInAtMostOneOfTwentyGrids() {
         int grids = 400;

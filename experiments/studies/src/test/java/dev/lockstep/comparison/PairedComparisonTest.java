@@ -16,6 +16,7 @@ import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.Variant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PairedComparisonTest {
@@ -59,12 +60,14 @@ class PairedComparisonTest {
         assertThat(latency.cell()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void theDifferencesAreTheSameForAnyNumberOfWorkers() {
         ArmGrid arms = new ArmGrid().arm("three", echo()).arm("five", echo("nodes=5"));
         assertThat(compare(arms, 3)).isEqualTo(compare(arms, 1));
     }
 
+    @Tag("ci")
     @Test
     void armsAreComparedInEachCellOfAGrid() {
         ArmGrid arms = new ArmGrid()

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class StoredComparisonTest {
                 .isNotEmpty();
     }
 
+    @Tag("ci")
     @Test
     void whatDiffersAndWhatWasLeftOutIsTold() {
         Path first = sweep("first", echo(), "1..4", "clients=2,3", "network.loss=0");
@@ -105,6 +107,7 @@ class StoredComparisonTest {
         assertThat(comparison.compare(MEASURES).differences()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void sweepsWithoutAPairAreRefused() {
         Path first = sweep("first", echo(), "1..2", "clients=2,3");

@@ -30,6 +30,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ class ByzantinePlugInTest {
                 .contains("do not apply with groups");
     }
 
+    @Tag("ci")
     @Test
     void runsWithGroupsUseOnlyTheGenericBehaviours() {
         Scenario grouped = ScenarioTree.of(StartingPoint.of("pbft"))

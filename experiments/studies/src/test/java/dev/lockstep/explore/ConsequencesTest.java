@@ -8,10 +8,12 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConsequencesTest {
 
+    @Tag("ci")
     @Test
     void aLostEntryGoesOnToViolateOtherInvariantsOfTheSameCheck() {
         Scenario scenario = Scenario.fromYaml("""

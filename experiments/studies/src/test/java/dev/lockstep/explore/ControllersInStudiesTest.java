@@ -27,6 +27,7 @@ class ControllersInStudiesTest {
         return ScenarioTree.of(plain).with(List.of(assignments)).bind();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = {"SWARM", "PRIORITIES", "GUIDED"})
     void everyGeneratedRunHasTheControllerWithAWindowThatFits(StrategyName name) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class HuntFileTest {
                 .hasMessageContaining("pinned fields changed");
     }
 
+    @Tag("ci")
     @Test
     void theSameHoldsForTheHashOfFormat1() throws IOException {
         String hashed =

@@ -9,6 +9,7 @@ import dev.lockstep.sweep.RunPlace;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RemoteRunnerTest {
@@ -16,6 +17,7 @@ class RemoteRunnerTest {
     private static final HuntPlan BROKEN =
             Explorations.plan("{protocol: echo, options: {breakAfter: 5}}", StrategyName.RANDOM, 2);
 
+    @Tag("ci")
     @Test
     void theStrategyLearnsTheSameFromRemoteRuns() {
         HuntPlan plan = Explorations.plan("{protocol: echo}", StrategyName.GUIDED, 20);

@@ -35,6 +35,7 @@ class StrategyTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(
             value = StrategyName.class,

@@ -42,7 +42,7 @@ class UserScenariosTest {
                 "swim-regions");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("files")
     void generatedRunsStayInsideTheFaultModel(String name) throws IOException {

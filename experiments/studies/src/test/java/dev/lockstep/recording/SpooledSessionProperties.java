@@ -16,6 +16,7 @@ import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.DoubleRange;
 
 class SpooledSessionProperties {
@@ -23,6 +24,7 @@ class SpooledSessionProperties {
     private static final List<Integer> RUNS = List.of(0, 1, 2, 3, 4);
     private static final byte[] WHOLE = sessionOfFiveRuns();
 
+    @Tag("ci")
     @Property(tries = 300, seed = "1")
     void aFileThatWasCutOffAnywhereHasAllItsWholeLines(@ForAll @DoubleRange(min = 0, max = 1) double where) {
         byte[] left = Arrays.copyOf(WHOLE, (int) Math.round(where * WHOLE.length));

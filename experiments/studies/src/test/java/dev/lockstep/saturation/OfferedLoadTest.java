@@ -7,6 +7,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OfferedLoadTest {
@@ -51,6 +52,7 @@ class OfferedLoadTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void largeBatchesInAShortWindowHideNoOverload() {
         for (int rate = 18_000; rate <= 21_000; rate += 1_000) {

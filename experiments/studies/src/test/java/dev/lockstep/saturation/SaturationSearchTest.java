@@ -59,6 +59,7 @@ class SaturationSearchTest {
         return new SaturationSearch(plan, workers, ProgressListener.NONE).run();
     }
 
+    @Tag("full")
     @Test
     void theSearchFindsTheRateOfTheClosedForm() {
         Saturation result = AT_5_MS.get();
@@ -72,6 +73,7 @@ class SaturationSearchTest {
         });
     }
 
+    @Tag("full")
     @Test
     void theCurveTellsWhatBecomesOfLoadsBelowAndAbove() {
         Saturation result = AT_5_MS.get();

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Observation;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SteadyExperimentTest {
@@ -32,6 +33,7 @@ class SteadyExperimentTest {
                 .get(Criterion.LATENCY_P50));
     }
 
+    @Tag("ci")
     @Test
     void theOrderOfTheRegionsDoesNotDecideTheLatency() {
         assertThat(pbftMedian("us-east-1, us-west-2, eu-west-1, ap-southeast-2"))

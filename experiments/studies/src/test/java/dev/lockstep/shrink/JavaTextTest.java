@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ class JavaTextTest {
 
     private static final String AWKWARD = "\\u000a \"\"\"\"\"\" */ %s \\ é\\u0041 日本😀\r\t\0" + "1\u007f\u0085\u2028";
 
+    @Tag("ci")
     @Test
     void anyTextCompilesToItself(@TempDir Path directory) throws Exception {
         String text = AWKWARD + "\n  trailing \n\n\"\n" + AWKWARD.repeat(100) + "日".repeat(30_000) + "\nend\\";

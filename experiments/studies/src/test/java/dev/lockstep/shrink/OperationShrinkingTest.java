@@ -45,7 +45,7 @@ class OperationShrinkingTest {
         checks: {linearizability: true}
         """;
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"openLoop: {rate: 300", "closedLoop: {outstanding: 2"})
     void aReadWithoutWriteBackShrinksToAtMostSixOperations(String loop) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -47,6 +48,7 @@ class ShrinkerTest {
         assertThat(replay.differences()).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void aWindowDoesNotKeepARunLong() {
         Scenario measured = BROKEN.toBuilder()
@@ -57,6 +59,7 @@ class ShrinkerTest {
                 .isEqualTo(shrunk(1, 1_000));
     }
 
+    @Tag("ci")
     @Test
     void theResultDoesNotDependOnTheNumberOfWorkers() {
         assertThat(shrunk(1, 1_000)).isEqualTo(shrunk(3, 1_000));
@@ -75,6 +78,7 @@ class ShrinkerTest {
         assertThat(shrunk.capsule().violation()).isEqualTo(violation());
     }
 
+    @Tag("ci")
     @Test
     void whatDoesNotFailCannotBeShrunk() {
         Scenario sound =

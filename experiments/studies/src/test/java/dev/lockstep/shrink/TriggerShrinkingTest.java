@@ -11,11 +11,13 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures that a trigger causes are reduced like any other. */
 class TriggerShrinkingTest {
 
+    @Tag("ci")
     @Test
     void aTriggerIsReducedToThePlainFaultThatMatters() {
         Scenario scenario = Scenario.fromYaml("""

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class UserDeadlinesTest {
                 """.formatted(invariant.getName()));
     }
 
+    @Tag("ci")
     @Test
     void aShrunkRunKeepsItsCauseAndPassesWithAProtocolThatRetries() {
         Scenario failing = checkedBy(AllServed.class).bind();

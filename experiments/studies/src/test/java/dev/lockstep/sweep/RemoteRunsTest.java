@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RemoteRunsTest {
@@ -23,6 +24,7 @@ class RemoteRunsTest {
                 .seeds(1, 3);
     }
 
+    @Tag("ci")
     @Test
     void aRunThatTakesPlaceElsewhereIsTheRunThatItIsHere() {
         List<String> here = new ArrayList<>();
@@ -35,6 +37,7 @@ class RemoteRunsTest {
         assertThat(result.fingerprint()).isEqualTo(expected.fingerprint());
     }
 
+    @Tag("ci")
     @Test
     void machinesThatComeLaterGetWorkersToo() {
         AtomicInteger cores = new AtomicInteger(1);
@@ -44,6 +47,7 @@ class RemoteRunsTest {
         assertThat(execution.workers()).isEqualTo(4);
     }
 
+    @Tag("ci")
     @Test
     void runsOfACellAreOrderedTogetherAndThoseWithoutAnswerAgain() {
         List<String> here = new ArrayList<>();

@@ -55,6 +55,7 @@ class ResumedSweepTest {
     }
 
     /** A full disk, or a process that is killed while the system takes a row in. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"runs.jsonl", "runs.csv", "timing.csv", "ahead.jsonl"})
     void aRowThatWasCutOffIsWrittenAnew(String file) throws IOException {

@@ -8,11 +8,13 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RunCodecTest {
 
     /** Raft with administration and random faults, and a protocol whose check fails. */
+    @Tag("ci")
     @Test
     void aRunComesBackFromItsTextAsItWas() {
         Scenario raft = Scenario.builder("raft")

@@ -89,6 +89,7 @@ class ShardedSweepTest {
                 .hasMessageStartingWith("--shard " + text + " must ");
     }
 
+    @Tag("ci")
     @Test
     void shardsOfOneEarlierReleaseMergeEvenIfThisOneSimulatesThemDifferently() throws IOException {
         try (ShardedSweep merged = ShardedSweep.open(List.of(ofEarlierRelease(1), ofEarlierRelease(2)))) {
@@ -97,6 +98,7 @@ class ShardedSweepTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void shardsOfReleasesThatSimulateDifferentlyAreRejected() throws IOException {
         List<Path> mixed =

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class StoredSettingsTest {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             etcd | settings.heartbeat-interval=50,60 | settings: {election-timeout: 600, initial-cluster-token: hunter2}

@@ -244,7 +244,7 @@ class SweepExecutionTest {
         assertThat(threads).hasSize(2).noneMatch(Thread::isAlive);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void armsThatAreRunAloneComeLastOnceAndWithNoOtherRunBesideThem() {
         Scenario scenario = Scenario.builder("echo").nodes(1).clients(1).build();

@@ -8,6 +8,7 @@ import dev.lockstep.control.search.ValueKind;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,7 @@ class DomainTest {
                 .allSatisfy(text -> assertThat(Long.parseLong(text)).isBetween(low, low + width));
     }
 
+    @Tag("ci")
     @Property(tries = 200, seed = "1")
     void fromAnyValueBothEndsAreInReach(
             @ForAll @LongRange(min = 1, max = 1_000) long low,

@@ -43,6 +43,7 @@ class ModelGuidedSearchTest {
         return Math.min(64, Math.min(of(setting, A), of(setting, B)));
     }
 
+    @Tag("ci")
     @Test
     void twoChangesThatOnlyHelpTogetherAreFoundAndANeedlessOneIsUndone() {
         TuningSearch search = search(MORE, ModelGuidedSearchTest::smaller, setting -> 0);
@@ -64,6 +65,7 @@ class ModelGuidedSearchTest {
         assertThat(search.setting().assignments()).containsExactly("a=64");
     }
 
+    @Tag("ci")
     @Test
     void aGoalThatIsNegativeCanBeMinimized() {
         assertThat(smaller(
@@ -71,6 +73,7 @@ class ModelGuidedSearchTest {
                 .isEqualTo(64);
     }
 
+    @Tag("ci")
     @Test
     void aSmallFeasibleRegionIsFoundFromAnInfeasibleStart() {
         TuningSearch search = search(
@@ -82,6 +85,7 @@ class ModelGuidedSearchTest {
         assertThat(search.steps().get(0).path()).isEqualTo(Step.MODEL);
     }
 
+    @Tag("ci")
     @Test
     void invalidSettingsAndMissingValuesAreNotTakenForTheMinimum() {
         SyntheticEvaluator evaluator = new SyntheticEvaluator(
@@ -91,6 +95,7 @@ class ModelGuidedSearchTest {
         assertThat(List.of(of(found, A), of(found, B))).allMatch(value -> value >= 64 && value <= 128);
     }
 
+    @Tag("ci")
     @Test
     void aRejectedProposalIsNotRepeatedWithAnEquivalentSetting() {
         Evaluator evaluator = new Evaluator() {

@@ -10,6 +10,7 @@ import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TunerTest {
@@ -27,6 +28,7 @@ class TunerTest {
         return new Tuner(plan, 1, ProgressListener.NONE, SweepSink.NONE);
     }
 
+    @Tag("ci")
     @Test
     void aCheckThatFailsInAProbeIsAFailedStep() {
         Tuning tuning = tuner().sampling(0).run();
@@ -35,6 +37,7 @@ class TunerTest {
         assertThat(tuning).as("the failures of other settings do not count").matches(Tuning::held);
     }
 
+    @Tag("ci")
     @Test
     void aCheckThatFailsInTheSampleIsReportedAndLeftOutOfTheModel() {
         int inSearch = tuner().sampling(0).run().failures().size();
@@ -47,6 +50,7 @@ class TunerTest {
         assertThat(sample.failed()).isPositive().isEqualTo(30 - sample.measured());
     }
 
+    @Tag("ci")
     @Test
     void theNumberOfRunsIncludesTheSample() {
         Tuner without = tuner().sampling(0);

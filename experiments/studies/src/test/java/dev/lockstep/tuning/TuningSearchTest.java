@@ -10,6 +10,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TuningSearchTest {
@@ -58,6 +59,7 @@ class TuningSearchTest {
         assertThat(evaluator.asked).doesNotHaveDuplicates();
     }
 
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 200, seed = "1")
     void noStepIsKeptWithoutGainAndSignificance(
             @ForAll @IntRange(min = 0, max = 100_000) int firstSeed,
@@ -81,6 +83,7 @@ class TuningSearchTest {
      * more than 47 of them are less likely than 1 in 1,000. As only gains count and the test is two-sided, they are about half
      * as many.
      */
+    @Tag("ci")
     @Test
     void searchesWithNothingToFindSeldomFindSomething() {
         int fooled = 0;

@@ -13,12 +13,14 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DurationDistributionTest {
 
+    @Tag("ci")
     @Property(tries = 300, seed = "1")
     void everyDistributionComesBackFromItsText(@ForAll("distributions") DurationDistribution distribution) {
         for (LockstepMapper mapper : List.of(LockstepMapper.json(), LockstepMapper.yaml())) {

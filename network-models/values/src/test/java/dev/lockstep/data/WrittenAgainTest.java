@@ -11,6 +11,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** What is written is read back as the same value, whatever texts and numbers are in it. */
 final class WrittenAgainTest {
@@ -33,6 +34,7 @@ final class WrittenAgainTest {
             List<String> texts,
             Map<String, String> byName) {}
 
+    @Tag("ci")
     @Property(seed = "1", tries = 500)
     void yamlAndJsonComeBack(@ForAll("values") Value value) {
         LockstepMapper yaml = LockstepMapper.yaml();

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class ProbeOrderTest {
 
+    @Tag("ci")
     @Property(seed = "1")
     void eachIdComesOnceInAPass(@ForAll @IntRange(min = 1, max = 300) int count, @ForAll long bits) {
         assertThat(pass(count, bits))

@@ -30,7 +30,7 @@ class EpidemicsTest {
         assertThat(RoundsToAll.expected(1_000, Exchange.PUSH_PULL)).isCloseTo(9.15, within(0.1));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theChainLiesAConstantAbovePittelsTerms() {
         double small = RoundsToAll.expected(100, Exchange.PUSH) - Epidemics.pittelPushRounds(100);
@@ -77,7 +77,7 @@ class EpidemicsTest {
         assertThat(RoundsToAll.chanceOfMore(3, Exchange.PUSH_PULL, 2)).isZero();
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(Exchange.class)
     void theBoundOfRoundsHoldsForTheExactChain(Exchange exchange) {

@@ -42,6 +42,7 @@ import dev.lockstep.statemachine.Command;
 import dev.lockstep.statemachine.Result;
 import dev.lockstep.statemachine.Result.Verdict;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each invariant holds on a legal sequence of events and is broken by one planted event. */
@@ -412,6 +413,7 @@ class RaftInvariantsTest {
         assertBroken("acknowledged-is-committed", CLIENT, new RaftEvent.Answered(0, 1, 1, new Outcome(false, null)));
     }
 
+    @Tag("ci")
     @Test
     void aReadIsForgottenWhenVeryManyWereAskedForBehindIt() {
         append(0, 1, 1, 1);

@@ -59,6 +59,7 @@ class EventQueueTest {
                 .ofMaxSize(12);
     }
 
+    @net.jqwik.api.Tag("ci")
     @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void anyInterleavingOfAddsCancelsAndPopsComesInTheOrderOfTimeAndArrival(@ForAll("phases") List<Phase> phases) {
         QueuePair pair = new QueuePair();
@@ -80,7 +81,7 @@ class EventQueueTest {
         pair.popAll();
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void mixedWithExponentialIncrementsALargeSetComesInOrder(Increments increments) {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.example.guests.programs.Generated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Classes that are defined at run time, and enums, belong to one incarnation although all of them share a loader. */
@@ -119,6 +120,7 @@ class DefinedClassesTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aLoaderThatFillsUpWithClassesOfEarlierRunsIsReplaced() {
         List<String> loaders = new ArrayList<>();

@@ -109,6 +109,7 @@ class DifferentialTest {
         assumeTrue(JdkInternals.isSupported(Runtime.version().feature()), "this JDK is not supported");
     }
 
+    @Tag("ci")
     @TestFactory
     Stream<DynamicTest> guestsAgreeWithARealJvm(@TempDir Path directory) {
         // the simulated sockets are those of Linux
@@ -124,6 +125,7 @@ class DifferentialTest {
     /** The date differs only if {@code faketime} is installed. Without it, {@code MachinePrograms} still detects the machine's clock. */
     @TestFactory
     @Tag("slow")
+    @Tag("full")
     Stream<DynamicTest> guestsRepeatOnAnotherMachine(@TempDir Path directory) {
         List<String> command =
                 new ArrayList<>(isInstalled("faketime") ? List.of("faketime", "-m", "-f", "+4000d") : List.of());

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +145,7 @@ class HttpTest {
         assertThat(saidBy(2, stage)).isEqualTo("00:00:01 " + ofUrl + " 00:00:10");
     }
 
+    @Tag("ci")
     @Test
     void httpsRepeatsFromItsSeedAndLeavesNoThreadBehind() throws Exception {
         String keys = Base64.getEncoder()

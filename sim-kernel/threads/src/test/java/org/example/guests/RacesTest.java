@@ -47,6 +47,7 @@ class RacesTest {
         return GuestProgram.of(TextbookBugs.class, bug, isFixed).withPreemption(2);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({
         "checkThenActOnConcurrentMap, node-failed",

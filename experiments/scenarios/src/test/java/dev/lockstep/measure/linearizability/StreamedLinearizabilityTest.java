@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The one-pass proof and its fallback, compared with the full checker. */
@@ -53,6 +54,7 @@ class StreamedLinearizabilityTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void theResultIsThatOfTheFullCheckerWhateverTheOrderAndWheneverRepeatabilityEnds() {
         int violations = 0;
@@ -147,6 +149,7 @@ class StreamedLinearizabilityTest {
         assertThat(proof.holds()).isFalse();
     }
 
+    @Tag("ci")
     @Test
     void aHotKeyWithManyPendingReadsIsProvenAndThenForgotten() {
         int count = 100_000;

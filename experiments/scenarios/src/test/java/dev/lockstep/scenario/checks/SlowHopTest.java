@@ -7,12 +7,14 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlowHopTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {"costs: {receiveMessage: 10ms}", "disk: {fsync: 3s}", "network: {bandwidth: {rate: 5kbps}}"})

@@ -8,11 +8,13 @@ import dev.lockstep.kernel.SimulationHooks.Running;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CallbackWatchdogTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCallbackThatWaitsIsAbortedUnlessADebuggerMayHaveStoppedIt(boolean isDebugged) {

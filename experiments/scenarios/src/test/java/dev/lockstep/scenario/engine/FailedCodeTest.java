@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class FailedCodeTest {
         assertThat(capsule.replay(ProgressListener.NONE).differences()).isEmpty();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"BUSY, spin", "WAITING, await", "DELEGATING, spin"})
     @Timeout(30)
@@ -169,6 +171,7 @@ class FailedCodeTest {
         });
     }
 
+    @Tag("ci")
     @Test
     void canCountAsACrashFromWhichTheNodeStartsAgain() {
         Scenario crashing = scenario(Bug.REPLICA);
@@ -192,6 +195,7 @@ class FailedCodeTest {
                         + " the run");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"REPLICA, node-failed", "CLIENT, node-failed", "CHECK, observer-failed", "SWALLOWED, never-marked"})
     void isAViolationOnRealThreadsToo(Bug bug, String invariant) {
@@ -205,6 +209,7 @@ class FailedCodeTest {
                 .isEqualTo(invariant);
     }
 
+    @Tag("ci")
     @Test
     void aNodeThatCrashesOnARealThreadStartsAgainToo() {
         Scenario crashing = scenario(Bug.REPLICA).toBuilder()

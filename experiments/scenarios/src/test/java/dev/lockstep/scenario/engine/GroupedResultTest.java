@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class GroupedResultTest {
             "/measures/longestUnservedSeconds");
 
     /** The hashes were recorded with one table of pending operations for all groups. They change with the fingerprint. */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"raft, 1184863062", "pbft, 1074658662"})
     void theMetricsHaveTheirRecordedValues(String protocol, int hash) {

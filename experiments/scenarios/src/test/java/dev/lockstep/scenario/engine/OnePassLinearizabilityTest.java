@@ -20,6 +20,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class OnePassLinearizabilityTest {
             checks: {linearizability: true}
             """);
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

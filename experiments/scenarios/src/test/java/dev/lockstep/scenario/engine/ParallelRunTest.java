@@ -193,6 +193,7 @@ class ParallelRunTest {
         return inOrder;
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void theResultDoesNotDependOnThreads(Kind kind) {

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class StoppingTest {
         return new Run(run).threads(2);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"groups: 1, false", "groups: 1, true", "groups: 2, false", "groups: 2, true"})
     void aStoppedRunHasAResultForTheTimeSoFar(String division, boolean runsAhead) {

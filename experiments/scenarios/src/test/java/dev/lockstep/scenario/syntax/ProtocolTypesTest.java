@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,6 +123,7 @@ class ProtocolTypesTest {
         assertThat(types.unknown(TriggerPoint.SEND, "Lokup")).endsWith("did you mean Lookup?");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "rumor", "broadcast", "anti-entropy"})
     void everyTypeThatOccursIsAccepted(String protocol) {

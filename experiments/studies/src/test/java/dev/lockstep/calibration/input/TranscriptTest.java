@@ -9,6 +9,7 @@ import dev.lockstep.data.InvalidInputException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -281,6 +282,7 @@ final class TranscriptTest {
         assertThatThrownBy(() -> Measurements.parse("t", PUT, null)).hasMessageContaining("# members=3");
     }
 
+    @Tag("ci")
     @Test
     void corruptedInputIsReadOrRejectedWithItsName() {
         List<String> samples = List.of(

@@ -22,6 +22,7 @@ import dev.lockstep.sweep.Seeds;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class OrderSearchTest {
         assertThat(hunt.scope().orders()).isEqualTo(orders);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"4321", "2413", "1432", "3412"})
     void theOnlyOrderThatBreaksSomethingIsFoundAndReplayed(String unbearable) {
@@ -57,6 +59,7 @@ class OrderSearchTest {
     }
 
     /** A replica that restarts sends its message again. */
+    @Tag("ci")
     @Test
     void aCrashIsFoundThatBreaksSomethingAtOnePointOnly() {
         Scenario scenario = letters(4, "1213");

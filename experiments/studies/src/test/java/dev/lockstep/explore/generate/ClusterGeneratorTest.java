@@ -9,10 +9,12 @@ import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterGeneratorTest {
 
+    @Tag("ci")
     @Test
     void theSnapshotOfALargePreloadedStateHasFewChunks() {
         ClusterGenerator generator =

@@ -17,6 +17,7 @@ import dev.lockstep.scenario.Verdicts;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 public class EpisodeStrategyTest {
@@ -60,6 +61,7 @@ public class EpisodeStrategyTest {
                         .containsExactly("liveness"));
     }
 
+    @Tag("ci")
     @Test
     void theGuidedSearchIncludesEpisodes() {
         assertThat(Explorations.generate(Explorations.plan("protocol: unreplicated-register", StrategyName.GUIDED, 24)))

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ExploredChecksTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(StrategyName.class)
     void garbageReadsAreFoundFromTheProtocolNameAlone(StrategyName strategy) {
@@ -35,6 +36,7 @@ class ExploredChecksTest {
                 .contains("linearizability");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ROUNDS")
     void everyRequestedCheckIsKept(StrategyName strategy) {
@@ -53,6 +55,7 @@ class ExploredChecksTest {
                 });
     }
 
+    @Tag("ci")
     @Test
     void aFileThatFailsUndecidedRunsIsStillExploredUnderLoad() {
         String yaml = "{protocol: raft, nodes: 3, checks: {undecided: FAIL}}";
@@ -81,6 +84,7 @@ class ExploredChecksTest {
                 .containsOnly(checked);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             mutualExclusion: {} | 1s 0 acquired; 2s 1 acquired | true | mutual-exclusion
@@ -99,12 +103,14 @@ class ExploredChecksTest {
                 .containsExactlyElementsOf(Stream.ofNullable(failed).toList());
     }
 
+    @Tag("ci")
     @Test
     void aProtocolThatDeclaresNoOperationsGetsOnlyThoseOfItsWorkload() {
         assertThat(Explorations.failedChecks(Explorations.plan("protocol: register", StrategyName.GUIDED, 12)))
                 .isEmpty();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "rumor", "swim"})
     void exactlyTheDeclaredOperationsAreGenerated(String protocol) {

@@ -11,6 +11,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LivenessModeTest {
@@ -47,6 +48,7 @@ class LivenessModeTest {
                 .isEqualTo(Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 5)));
     }
 
+    @Tag("ci")
     @Test
     void onlyToleratedFaultsStay() {
         assertThat(withPermanentFaults("protocol: raft\noptions: {elections: {preVote: false}}").stream()

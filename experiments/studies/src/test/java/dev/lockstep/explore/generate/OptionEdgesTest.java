@@ -28,6 +28,7 @@ class OptionEdgesTest {
     private static final Scenario RAFT = StartingPoint.of("raft");
 
     /** An edge is a value whose neighbour is invalid. It must be reached if a value four times as far is invalid. */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "rumor", "gossip", "broadcast"})
     void everyOptionReachesBothOfItsEdgesOrDeclaresThatTheyAreUnsafe(String protocol) {
@@ -54,6 +55,7 @@ class OptionEdgesTest {
         assertThat(reached).isNotEmpty().containsAll(required);
     }
 
+    @Tag("full")
     @Test
     void sizesRangeFromTheFewestReplicasToLargeClusters() {
         assertThat(clusters(RAFT, Pins.NONE, 500).map(Scenario::nodes)).contains(1, 2, 3, 4, 8, 10);
@@ -78,6 +80,7 @@ class OptionEdgesTest {
                 .allMatch(checks -> base.checks().known().equals(checks.known()));
     }
 
+    @Tag("full")
     @Test
     void optionsMeetEvenIfValidationDoesNotRelateThem() {
         assertThat(IntStream.range(0, 500)

@@ -41,13 +41,14 @@ class PresumedChecksTest {
                                 "checks.linearizability=false"));
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void explorationNamesTheSettingThatDisablesLinearizability() {
         assertThat(violations(GARBAGE)).isNotEmpty().allMatch(text -> text.contains("checks.linearizability=false"));
         assertThat(violations(GARBAGE, "checks.linearizability=false")).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void explorationNamesTheSettingThatDisablesRecovery() {
         String stuck = "protocol: register\nnodes: 1\noptions: {survivesRestart: false}";
@@ -55,6 +56,7 @@ class PresumedChecksTest {
         assertThat(violations(stuck, "checks.recovery=null")).isEmpty();
     }
 
+    @Tag("ci")
     @Test
     void theSettingThatDisablesLivenessReachesEveryRun() {
         assertThat(Explorations.generate(plan("protocol: register", 40)))

@@ -16,12 +16,14 @@ import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShortRunGeneratorTest {
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim"})
     void sampledRunsAreSmallAndStayWithinTheFaultModel(String protocol) {

@@ -6,6 +6,7 @@ import dev.lockstep.explore.Explorations;
 import dev.lockstep.explore.RegisterProtocol;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.scenario.Runner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Exploration generates shorter runs for a protocol that is expensive to simulate. */
@@ -32,6 +33,7 @@ public class SimulationCostTest {
                 .orElseThrow();
     }
 
+    @Tag("ci")
     @Test
     void aCostlyProtocolGetsFewerOperationsPerRun() {
         assertThat(mostOperations("costly-register")).isPositive().isLessThan(mostOperations("register") / 3);

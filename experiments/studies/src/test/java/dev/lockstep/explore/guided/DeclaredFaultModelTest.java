@@ -37,6 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DeclaredFaultModelTest {
@@ -76,6 +77,7 @@ final class DeclaredFaultModelTest {
         return Stream.concat(Stream.of(base, shortRun, new SwarmStrategy(clusters, false).scenario(seed)), mutant);
     }
 
+    @Tag("ci")
     @Test
     void theInjectedFaultsObeyRandomModels() {
         for (long seed = 1; seed <= Long.getLong("models", 8); seed++) {

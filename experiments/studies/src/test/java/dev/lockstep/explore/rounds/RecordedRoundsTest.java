@@ -98,6 +98,7 @@ final class RecordedRoundsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void theRunsHaveManyLeaderChangesAndDoNotDependOnTheNumberOfJobs() {
         Hunt alone = explore(1);

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JournalTest {
@@ -79,6 +80,7 @@ class JournalTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aCheckpointChangesNothingWhereverTheCrashFalls() throws IOException {
         try (RandomOperations operations = new RandomOperations(disk.path("/tmp"), 3, 50_000)) {
@@ -138,6 +140,7 @@ class JournalTest {
         assertThat(TestDisk.contents(new TestDisk(disk.storage).path("/"))).containsOnlyKeys("", "new", "tmp");
     }
 
+    @Tag("ci")
     @Test
     void recoverySurvivesAnyRecordBeingReplacedByAnotherValue() throws IOException {
         try (RandomOperations operations = new RandomOperations(disk.path("/tmp"), 5, 100)) {

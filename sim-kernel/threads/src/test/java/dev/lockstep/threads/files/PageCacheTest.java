@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class PageCacheTest {
         return outcomes;
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void everyStateAfterRandomOperationsIsAllowedByTheReferenceModel(boolean hasDurableNewFiles) throws IOException {

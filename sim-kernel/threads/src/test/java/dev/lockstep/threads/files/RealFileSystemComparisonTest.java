@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -44,6 +45,7 @@ class RealFileSystemComparisonTest {
     @TempDir
     Path directory;
 
+    @Tag("ci")
     @Test
     void randomOperationsHaveTheSameResultsAndSurviveARestart() throws IOException {
         for (int seed = 0; seed < 30; seed++) {
@@ -74,6 +76,7 @@ class RealFileSystemComparisonTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aRandomAccessFileReadsAndWritesAlike() throws Exception {
         NodePath path = new TestDisk().path("file");

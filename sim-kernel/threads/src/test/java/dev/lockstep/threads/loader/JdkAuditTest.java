@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Every member of the JDK's API that reaches the machine must be simulated, rejected or listed with a reason. {@code
  * -Daudit.report=FILE} writes the status and the call chains of each.
  */
-@Tag("ci")
+@Tag("full")
 @Tag("golden")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JdkAuditTest {

@@ -26,6 +26,7 @@ class JdkCopiesTest {
     private final ClassLoader loader = new GuestLoader(classes);
     private final Set<String> gaps = new TreeSet<>();
 
+    @Tag("ci")
     @Test
     @Tag("golden") // so that CI also runs it on the second JDK
     void theCopiesStopOnlyAtKnownGaps() throws Exception {
