@@ -46,7 +46,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The profile ci adds the tests tagged "ci"; the profile proofs runs those tagged "slow" or "validation".
-         .ci/run runs those tagged "full" only in the parts of the full tier or, if also "golden", on the second JDK. -->
+         .ci/run runs those tagged "full" only in the full tier. -->
     <excludedGroups>ci,slow,full,validation</excludedGroups>
 
     <!-- Regular tests spend most of their time in cold code, so they run without the optimizing compiler. -->

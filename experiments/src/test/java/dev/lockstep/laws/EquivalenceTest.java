@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that scenarios which describe the same system report the same numbers. */
 @Tag("slow")
+@Tag("full")
 class EquivalenceTest {
 
     private static final int HEALTHY_SECONDS = 100;

@@ -81,6 +81,7 @@ class SocketProtocolTest {
         return "name: ring\nprotocol: ring\nclients: 0\nduration: 60s\nnodes: " + nodes + "\n" + more;
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"IN_ORDER, 1", "DATAGRAM, 1", "IN_ORDER, 2", "DATAGRAM, 2"})
     void everyStreamArrivesIntact(String ordering, int groups) {

@@ -74,7 +74,7 @@ class NormalCaseTest {
         }
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"4, 1", "16, 5"})
     void replicasThatHearButSayNothingAreNotCounted(int replicas, int silent) {

@@ -35,7 +35,7 @@ class ProactiveRecoveryProperties {
             OPTIONS.withPersistence(Persistence.BLOCKING),
             OPTIONS.withBatching(new BatchingOptions(2, 2, 1 << 17, 0)));
 
-    @Tag("ci")
+    @Tag("full")
     @Property(tries = 25, seed = "1")
     void whateverFReplicasAtATimeDoNothingBreaksAndAllRecover(
             @ForAll long seed,

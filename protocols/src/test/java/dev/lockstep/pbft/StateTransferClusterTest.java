@@ -54,7 +54,7 @@ class StateTransferClusterTest {
     }
 
     /** A checkpoint for each fifth of a second, and each of them discards the one before. */
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void theOthersGoOnWhileItFetches(int seed) {

@@ -19,7 +19,7 @@ class LeaderSearchClusterTest {
 
     private static final int CLIENTS = 5;
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"5, 1", "5, 2", "101, 1", "101, 40"})
     void afterAnElectionEveryClientHasAnAnswerWithinAFewStepsOfItsSearch(int servers, int down) {

@@ -64,7 +64,7 @@ class PartialConnectivityTest {
     }
 
     /** The leader and one follower do not hear each other, and all others hear both. */
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"true,  false, false, KEPT", "false, false, true,  KEPT", "true,  true,  true,  KEPT"})
     void oneLinkOfTheLeader(boolean preVote, boolean checkQuorum, boolean stickiness, Service expected) {
@@ -72,7 +72,7 @@ class PartialConnectivityTest {
     }
 
     /** Without precautions the two take the lead from each other, until a third wins by luck: soon, or after a while. */
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneLinkOfTheLeaderWithoutPrecautions(boolean checkQuorum) {

@@ -53,7 +53,7 @@ class SnapshotClusterTest {
         assertThat(cluster.counts().appliedIndex[4]).isEqualTo(cluster.counts().appliedIndex[0]);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aNewLeaderCompletesWhatTheFormerOneHadBegunToSend() {
         int interrupted = 0;

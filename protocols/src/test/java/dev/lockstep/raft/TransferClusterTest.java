@@ -96,7 +96,7 @@ class TransferClusterTest {
         assertThat(cluster.counts().actionsDone).containsExactly(0);
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void transfersUnderFaultsBreakNothing() {
         transfersUnderFaults(RaftCluster.OPTIONS);

@@ -24,7 +24,7 @@ class SharedExecutionTest {
     private final CountingStore store = new CountingStore();
     private final SharedExecution shared = new SharedExecution(() -> store, SESSIONS, TICKS);
 
-    @Tag("ci")
+    @Tag("full")
     @Property(tries = 60, seed = "1")
     void eachReplicaHasTheResultsAndStatesThatItWouldComputeAlone(@ForAll long seed) {
         Random random = new Random(seed);

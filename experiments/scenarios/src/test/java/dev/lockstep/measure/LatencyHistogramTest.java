@@ -41,7 +41,7 @@ class LatencyHistogramTest {
         assertThat(read.text()).isEqualTo(written.text());
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Property(tries = 200, seed = "1")
     void runsAddUpToTheOperationsOfAllInAnyOrder(
             @ForAll List<@LongRange(max = LONGEST_NANOS) Long> one,

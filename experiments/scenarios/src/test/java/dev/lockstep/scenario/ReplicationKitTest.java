@@ -78,7 +78,7 @@ class ReplicationKitTest {
         return "options: {stateMachine: '" + type.getName() + "'}";
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void aLeakInAHostedLibraryIsNamed() {
         RunResult result = Runner.run(

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
+@Tag("full")
 class BaselineComparisonTest {
 
     private static final int TRIES = 20;
@@ -60,7 +61,6 @@ class BaselineComparisonTest {
         return Stream.iterate(1, first -> first + 3).limit(TRIES).map(first -> Seeds.range(first, first + 2));
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("tries")
     void tenPercentMoreCpuIsCaughtAndUnchangedCodeIsNot(Seeds seeds) {

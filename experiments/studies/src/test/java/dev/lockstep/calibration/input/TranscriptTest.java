@@ -282,7 +282,7 @@ final class TranscriptTest {
         assertThatThrownBy(() -> Measurements.parse("t", PUT, null)).hasMessageContaining("# members=3");
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void corruptedInputIsReadOrRejectedWithItsName() {
         List<String> samples = List.of(

@@ -48,7 +48,7 @@ class PresumedChecksTest {
         assertThat(violations(GARBAGE, "checks.linearizability=false")).isEmpty();
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void explorationNamesTheSettingThatDisablesRecovery() {
         String stuck = "protocol: register\nnodes: 1\noptions: {survivesRestart: false}";
@@ -56,7 +56,7 @@ class PresumedChecksTest {
         assertThat(violations(stuck, "checks.recovery=null")).isEmpty();
     }
 
-    @Tag("ci")
+    @Tag("full")
     @Test
     void theSettingThatDisablesLivenessReachesEveryRun() {
         assertThat(Explorations.generate(plan("protocol: register", 40)))

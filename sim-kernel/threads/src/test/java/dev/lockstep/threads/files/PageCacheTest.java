@@ -61,7 +61,7 @@ class PageCacheTest {
         return outcomes;
     }
 
-    @Tag("ci")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void everyStateAfterRandomOperationsIsAllowedByTheReferenceModel(boolean hasDurableNewFiles) throws IOException {
