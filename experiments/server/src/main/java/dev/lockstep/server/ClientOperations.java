@@ -1,6 +1,8 @@
 package dev.lockstep.server;
 
+import com.google.common.cache.CacheBuilder;
 import dev.lockstep.protocol.OperationKind;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -8,18 +10,38 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Finds the operations that a {@link ServerClient} implements, without running any of its code. */
 final class ClientOperations {
+    /** Generating one run asks about a hundred times, and each answer needs a new class loader. */
+    private static final Map<Search, Set<OperationKind>> KNOWN = CacheBuilder.newBuilder()
+            .maximumSize(4)
+            .<Search, Set<OperationKind>>build()
+            .asMap();
+
+    /** The time of the last change makes a recompiled client load again. */
+    private record Search(String className, List<Path> classPath, ClassLoader parent, long modifiedMillis) {}
+
     private ClientOperations() {}
 
     /** Returns all operations if the class cannot be loaded; the run then reports that when it starts. */
     static Set<OperationKind> of(String className, List<Path> classPath) {
+        String classFile = className.replace('.', '/') + ".class";
+        long modifiedMillis = classPath.stream()
+                .map(Path::toFile)
+                .mapToLong(root -> (root.isDirectory() ? new File(root, classFile) : root).lastModified())
+                .sum();
+        Search search = new Search(
+                className, List.copyOf(classPath), Thread.currentThread().getContextClassLoader(), modifiedMillis);
+        return EnumSet.copyOf(KNOWN.computeIfAbsent(search, ClientOperations::load));
+    }
+
+    private static Set<OperationKind> load(Search search) {
         Set<OperationKind> kinds = EnumSet.allOf(OperationKind.class);
-        try (URLClassLoader loader =
-                new URLClassLoader(urls(classPath), Thread.currentThread().getContextClassLoader())) {
-            for (Method method : Class.forName(className, false, loader).getMethods()) {
+        try (URLClassLoader loader = new URLClassLoader(urls(search.classPath), search.parent)) {
+            for (Method method : Class.forName(search.className, false, loader).getMethods()) {
                 if (method.getDeclaringClass().getName().equals(ServerClient.class.getName())) {
                     switch (method.getName()) {
                         case "append" -> kinds.remove(OperationKind.APPEND);
