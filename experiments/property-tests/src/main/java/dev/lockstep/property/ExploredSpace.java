@@ -70,13 +70,14 @@ final class ExploredSpace {
         } else if (space.simplest().runtimeRevision() != null) {
             return scenarios(simulated, space, property);
         } else if (property.revision() < RuntimeRevision.LATEST) {
-            ScenarioSpace earlier = space.inRevision(property.revision());
+            ScenarioSpace earlier =
+                    ScenarioSpace.inRevision(simulated, property.revision()).orElseThrow();
             // the first execution had the runs of exploration, so they are no omission
             return RuntimeFeature.EXPLORING_PROPERTIES.isIn(property.revision())
                     ? scenarios(simulated, earlier, property)
                     : earlier.scenarios();
         }
-        return property.repeatedSeed().watch(scenarios(simulated, space, property));
+        return property.repeatedSeed().watch(simulated, scenarios(simulated, space, property));
     }
 
     private static GeneratedArbitrary<Scenario> scenarios(

@@ -2,7 +2,9 @@ package dev.lockstep.property;
 
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Notices that a property repeats a seed without a fixed runtime revision. jqwik stores a sample as a seed and an index, and neither
@@ -16,12 +18,12 @@ final class RepeatedSeed {
     /** Regenerates a stored sample. jqwik's API does not show that there is one. */
     private static final String REGENERATOR = "net.jqwik.engine.execution.GenerationInfo";
 
-    private boolean dependsOnRelease;
+    private final Set<Simulated> unpinned = new LinkedHashSet<>();
     private boolean isStored;
 
     /** Returns the same scenarios, which must be those of the latest revision. */
-    GeneratedArbitrary<Scenario> watch(GeneratedArbitrary<Scenario> scenarios) {
-        dependsOnRelease = true;
+    GeneratedArbitrary<Scenario> watch(Simulated simulated, GeneratedArbitrary<Scenario> scenarios) {
+        unpinned.add(simulated);
         // edge cases are not generated, but every value gets a simplifier
         return new GeneratedArbitrary<>(scenarios.generate(), scenarios.edges(), scenario -> {
             isStored |= StackWalker.getInstance()
@@ -35,13 +37,19 @@ final class RepeatedSeed {
     Optional<Integer> earlierRevision(String property, String seed) {
         return isStored
                 ? Optional.of(FailureReport.savedRevision(property, seed).orElse(UNRECORDED_REVISION))
-                        .filter(revision -> revision < RuntimeRevision.LATEST)
+                        .filter(revision -> revision < RuntimeRevision.LATEST && existsIn(revision))
                 : Optional.empty();
+    }
+
+    private boolean existsIn(int revision) {
+        return unpinned.stream()
+                .allMatch(simulated ->
+                        ScenarioSpace.inRevision(simulated, revision).isPresent());
     }
 
     /** Returns the note for a property that has passed, if it needs one. */
     Optional<String> note(boolean hasFixedSeed) {
-        return dependsOnRelease && hasFixedSeed && !isStored
+        return !unpinned.isEmpty() && hasFixedSeed && !isStored
                 ? Optional.of(
                         "note: if the seed is from an earlier release, its runs were not repeated: add that release's"
                                 + " revision to @Simulated, such as set = \"runtimeRevision=5\"")

@@ -2,7 +2,6 @@ package dev.lockstep.property;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.FaultCatalog;
 import dev.lockstep.explore.generate.ScenarioGenerator;
@@ -37,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -132,7 +132,23 @@ record ScenarioSpace(
      * @throws IllegalArgumentException if the protocol is unknown or an attribute is invalid
      */
     static ScenarioSpace of(Simulated simulated) {
-        SimulatedFile file = simulated.scenario().isEmpty() ? null : SimulatedFile.of(simulated);
+        return of(simulated, List.of(simulated.set()));
+    }
+
+    /** Returns the space in an earlier revision, unless it uses a feature which that revision lacks. */
+    static Optional<ScenarioSpace> inRevision(Simulated simulated, int revision) {
+        List<String> assignments = new ArrayList<>(List.of(simulated.set()));
+        assignments.add("runtimeRevision=" + revision);
+        try {
+            return Optional.of(of(simulated, assignments))
+                    .filter(space -> space.simplest().effectiveRevision() == revision);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ScenarioSpace of(Simulated simulated, List<String> assignments) {
+        SimulatedFile file = simulated.scenario().isEmpty() ? null : SimulatedFile.of(simulated, assignments);
         Scenario given = file == null ? null : file.scenario();
         String protocol = given == null ? simulated.protocol() : given.protocol();
         return new ScenarioSpace(
@@ -149,7 +165,7 @@ record ScenarioSpace(
                 simulated.recovery().isEmpty() ? null : duration("recovery", simulated.recovery()),
                 simulated.linearizability(),
                 simulated.liveness(),
-                file == null ? List.of(simulated.set()) : file.fixedFields(),
+                file == null ? assignments : file.fixedFields(),
                 given);
     }
 
@@ -167,31 +183,6 @@ record ScenarioSpace(
         return ScenarioTree.options(
                 protocol.defaultOptions(),
                 set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
-    }
-
-    /** Returns this space in an earlier revision, or unchanged if it uses a feature which that revision lacks. */
-    ScenarioSpace inRevision(int revision) {
-        List<String> pinned = new ArrayList<>(set);
-        pinned.add("runtimeRevision=" + revision);
-        try {
-            FixedFields.in(simplest(), pinned);
-        } catch (InvalidInputException e) {
-            return this;
-        }
-        return new ScenarioSpace(
-                protocol,
-                sizes,
-                clients,
-                duration,
-                faults,
-                actions,
-                kinds,
-                orderings,
-                recovery,
-                linearizability,
-                liveness,
-                pinned,
-                file);
     }
 
     private List<Integer> distinctSizes() {

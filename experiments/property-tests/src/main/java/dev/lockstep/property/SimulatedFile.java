@@ -21,6 +21,11 @@ record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDu
      * @throws IllegalArgumentException if the file is invalid, or conflicts with another attribute
      */
     static SimulatedFile of(Simulated simulated) {
+        return of(simulated, List.of(simulated.set()));
+    }
+
+    /** Reads the file with other assignments than the annotation's. */
+    static SimulatedFile of(Simulated simulated, List<String> assignments) {
         GivenSystem system = GivenSystem.of(Path.of(simulated.scenario()));
         Simulated unset = LockstepDomain.Unspecified.simulated();
         reject(simulated, "protocol", !simulated.protocol().isEmpty());
@@ -34,7 +39,7 @@ record SimulatedFile(Scenario scenario, List<String> fixedFields, boolean setsDu
                 simulated,
                 "orderings",
                 system.sets("network") && !Arrays.equals(simulated.orderings(), unset.orderings()));
-        List<String> assignments = List.of(simulated.set());
+
         Scenario scenario = system.scenario(assignments);
         List<String> fixed = new ArrayList<>(GivenSystem.size(scenario));
         fixed.addAll(system.pins(assignments).assignments());

@@ -32,6 +32,15 @@ class StoredSampleTest {
     @TempDir
     private Path directory;
 
+    @Simulated(scenario = "src/test/resources/etcd.yaml")
+    private interface Etcd {}
+
+    @Simulated(scenario = "src/test/resources/etcd.yaml", set = "runtimeRevision=5")
+    private interface PinnedEtcd {}
+
+    @Simulated(protocol = "raft", set = "flowControl=true")
+    private interface FlowControlled {}
+
     /** The database identifies the property by these names. */
     @Domain(LockstepDomain.class)
     static class OneBadRun {
@@ -84,6 +93,23 @@ class StoredSampleTest {
                 .extracting(StepType::name)
                 .contains("Boolean")
                 .doesNotContain("Preloaded");
+    }
+
+    @Test
+    void anEarlierRevisionAlsoSelectsThePresetOfAFile() {
+        assertThat(ScenarioSpace.inRevision(Etcd.class.getAnnotation(Simulated.class), 5)
+                        .orElseThrow()
+                        .simplest())
+                .isEqualTo(ScenarioSpace.of(PinnedEtcd.class.getAnnotation(Simulated.class))
+                        .simplest());
+    }
+
+    @Test
+    void aRevisionThatRejectsTheScenarioIsNotRepeated() {
+        assertThat(ScenarioSpace.inRevision(FlowControlled.class.getAnnotation(Simulated.class), 4))
+                .isEmpty();
+        assertThat(ScenarioSpace.inRevision(FlowControlled.class.getAnnotation(Simulated.class), 5))
+                .isPresent();
     }
 
     private PropertyRun run(Predicate<Scenario> isBad) {
