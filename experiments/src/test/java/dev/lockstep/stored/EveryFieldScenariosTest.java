@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class EveryFieldScenariosTest {
 
-    @Tag("full")
     @Test
     void everyFieldOfScenariosAndResultsIsUsedAndReadBack(@TempDir Path directory) throws IOException {
         EveryFieldScenarios generator = new EveryFieldScenarios(directory);
