@@ -129,9 +129,12 @@ class FaultContractTest extends HostContractFixture {
                     @Override
                     public void receive(NodeContext context, int from, Message message) {
                         super.receive(context, from, message);
-                        context.storage().sync(Text.of("completion"));
-                        context.setTimer(Alarm.ONE, 2 * TICK_NANOS);
-                        context.emit(new Noted("crash and restart"));
+                        // On real threads, the completion can arrive before the crash.
+                        if (message.equals(Text.of("forced"))) {
+                            context.storage().sync(Text.of("completion"));
+                            context.setTimer(Alarm.ONE, 2 * TICK_NANOS);
+                            context.emit(new Noted("crash and restart"));
+                        }
                     }
 
                     @Override
