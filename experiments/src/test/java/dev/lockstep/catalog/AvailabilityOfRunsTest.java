@@ -152,8 +152,9 @@ class AvailabilityOfRunsTest {
 
     @Test
     void realThreadsWithoutAQuorumAreUnavailable() {
+        // the crash precedes the first request, which could otherwise succeed before a late crash
         Scenario scenario = Scenario.fromYaml(
-                "{protocol: raft, nodes: 2, clients: 1, workload: {closedLoop: {start: 0s}}, faults: [crash: {node: 1, at: 1ms}], duration: 500ms}");
+                "{protocol: raft, nodes: 2, clients: 1, workload: {closedLoop: {start: 0s}}, faults: [crash: {node: 1, at: 0s}], duration: 500ms}");
         RealRun run = new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO);
         assertThat(run.execute(ProgressListener.NONE).measures()).containsEntry("availability", 0.0);
     }

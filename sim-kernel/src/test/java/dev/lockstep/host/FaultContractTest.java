@@ -242,8 +242,11 @@ class FaultContractTest extends HostContractFixture {
         });
         add(new Relay(1));
         add(new Listener());
-        at(TICK_NANOS, host -> host.input(0, Text.of("end")));
-        at(2 * TICK_NANOS, host -> host.input(0, Text.of("second")));
+        // On real threads, a late start that is reported between the two deliveries would let the first one run early.
+        when("1 Started[restart=false]", host -> {
+            at(host.nowNanos() + TICK_NANOS, later -> later.input(0, Text.of("end")));
+            at(host.nowNanos() + 2 * TICK_NANOS, later -> later.input(0, Text.of("second")));
+        });
 
         assertThat(play()).containsExactly("1 " + new Damaged(Text.of("second")), "1 end");
         assertThat(waiting).extracting(Transmission::from).containsExactly(0, 0);

@@ -29,6 +29,7 @@ class ResourceUseTest {
 
         private final CountDownLatch warmedUp;
         private int eaten;
+        private volatile Thread thread;
 
         Allocator(CountDownLatch warmedUp) {
             this.warmedUp = warmedUp;
@@ -36,6 +37,7 @@ class ResourceUseTest {
 
         @Override
         public void receive(NodeContext context, int from, Message message) {
+            thread = Thread.currentThread();
             eaten += new byte[BYTES].length / BYTES;
             context.charge(CpuWork.DIGEST, 3);
             if (message.equals(Text.of("end"))) {
@@ -48,23 +50,28 @@ class ResourceUseTest {
     @ParameterizedTest
     @MethodSource("dev.lockstep.realtime.RealTimeHostTest#threads")
     void eachReplicaIsToldWhatItUsedSinceMeasuringBegan(Threads threads) {
-        CountDownLatch warmedUp = new CountDownLatch(1);
+        CountDownLatch warmedUp = new CountDownLatch(2);
+        Allocator allocator = new Allocator(warmedUp);
         RealTimeHost[] host = new RealTimeHost[1];
         host[0] = RealTimeHost.builder()
                 .threads(threads)
                 .measureFrom(Duration.ofMillis(20))
                 .observer((time, node, event) -> {
                     if (event instanceof Probe.Noted) {
-                        // stop after a delay, so that the node's turn has ended
-                        host[0].schedule(time + 20 * TICK_NANOS, at -> host[0].stop());
+                        host[0].schedule(time + 20 * TICK_NANOS, at -> stopWhenParked(host[0], allocator.thread));
                     }
                 })
                 .build();
-        host[0].addReplica(context -> new Allocator(warmedUp), DiskModel.INSTANT);
-        host[0].addReplica(context -> new Probe(), DiskModel.INSTANT);
+        host[0].addReplica(context -> allocator, DiskModel.INSTANT);
+        host[0].addReplica(
+                context -> {
+                    warmedUp.countDown();
+                    return new Probe();
+                },
+                DiskModel.INSTANT);
         host[0].schedule(TICK_NANOS, at -> {
             at.input(0, Text.of("warm up"));
-            // measurement starts on this thread, so blocking here delays it until the warm-up has finished
+            // measurement starts on this thread, so blocking here delays it until both nodes have warmed up
             awaitQuietly(warmedUp);
         });
         for (int i = 1; i <= 10; i++) {
@@ -87,6 +94,15 @@ class ResourceUseTest {
         assertThat(use.measuredNanos()).isGreaterThanOrEqualTo(20 * TICK_NANOS);
         assertThat(host[0].work(0, CpuWork.DIGEST)).isEqualTo(30);
         assertThat(host[0].work(0, CpuWork.SIGN)).isZero();
+    }
+
+    /** Waits for the thread to run out of work, because a pool counts the usage of a turn only when the turn ends. */
+    private static void stopWhenParked(RealTimeHost host, Thread thread) {
+        if (thread.getState() == Thread.State.WAITING) {
+            host.stop();
+        } else {
+            host.schedule(host.nowNanos() + TICK_NANOS, at -> stopWhenParked(host, thread));
+        }
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

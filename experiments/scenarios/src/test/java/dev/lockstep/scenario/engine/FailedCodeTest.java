@@ -199,8 +199,16 @@ class FailedCodeTest {
     @ParameterizedTest
     @CsvSource({"REPLICA, node-failed", "CLIENT, node-failed", "CHECK, observer-failed", "SWALLOWED, never-marked"})
     void isAViolationOnRealThreadsToo(Bug bug, String invariant) {
-        RealResult result = new RealRun(scenario(bug), 5, Threads.perReplica(), Duration.ofMillis(1))
-                .execute(ProgressListener.NONE);
+        Scenario scenario =
+                scenario(bug).toBuilder().duration(Duration.ofMinutes(1)).build();
+        RealRun run = new RealRun(scenario, 5, Threads.perReplica(), Duration.ofMillis(1));
+
+        // a failed check does not end the run; each bug shows by the tenth message of a node
+        RealResult result = run.execute((nowNanos, endNanos, events) -> {
+            if (run.operations().succeeded() >= 10L * scenario.nodes()) {
+                run.stop();
+            }
+        });
 
         assertThat(result.stopped()).isEqualTo("VIOLATION");
         assertThat(result.violations())
