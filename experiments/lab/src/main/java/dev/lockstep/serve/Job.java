@@ -106,6 +106,17 @@ final class Job implements ProgressListener {
 
     record WindowAlert(String text, boolean crossed) {}
 
+    private record Ending(
+            State state, List<String> messages, List<CheckResult> checks, LiveMetrics.@Nullable Interval total) {
+
+        static Ending of(State state, RunResult result, List<String> notes) {
+            List<String> findings = new ArrayList<>(notes);
+            result.violations().forEach(violation -> findings.add(violation.text()));
+            result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
+            return new Ending(state, findings, result.checks(), LiveMetrics.total(result));
+        }
+    }
+
     /**
      * Creates a job in the waiting state.
      *
@@ -129,19 +140,24 @@ final class Job implements ProgressListener {
 
     /** Executes and records the run, and passes on the alerts of windowed thresholds as they occur. */
     void run(Recorder recorder, Consumer<ThresholdAlert> alerts) {
+        Ending ending;
         try (recorder) {
             HeapWatch watch = HeapWatch.start(1, () -> isThrashing = true);
             try (watch) {
-                execute(recorder, alerts);
+                ending = execute(recorder, alerts);
             } catch (RuntimeException | LinkageError | StackOverflowError | OutOfMemoryError e) {
                 boolean wasStopped = isStopped();
                 recorder.ended(wasStopped ? INTERRUPTED : FailedCode.outOfMemory(e) == null ? DEFECT : BAD_INPUT, null);
-                end(wasStopped ? State.STOPPED : State.FAILED, wasStopped ? List.of() : List.of(reason(e)));
+                ending = wasStopped
+                        ? new Ending(State.STOPPED, List.of(), List.of(), null)
+                        : new Ending(State.FAILED, List.of(reason(e)), List.of(), null);
             }
         }
+        // A client that sees the final state requests the report, which needs the closed session.
+        end(ending);
     }
 
-    private void execute(Recorder recorder, Consumer<ThresholdAlert> alerts) {
+    private Ending execute(Recorder recorder, Consumer<ThresholdAlert> alerts) {
         begin(recorder.session());
         Run run = Runner.prepare(scenario, seed, List.of(live));
         WindowWatch windows = thresholds.watch(run, alert -> {
@@ -154,25 +170,13 @@ final class Job implements ProgressListener {
         RunResult result = run.execute(ProgressListener.both(this, run.stoppingWhen(this::isStopped)));
         if (isStopped()) {
             recorder.ended(INTERRUPTED, null);
-            end(State.STOPPED, result, List.of("stopped " + RunReport.partial(scenario, result)));
-            return;
+            return Ending.of(State.STOPPED, result, List.of("stopped " + RunReport.partial(scenario, result)));
         }
         thresholds.add(result, windows, "seed " + seed);
         recorder.add(scenario, parameters, result);
         boolean isGood = result.held() && thresholds.areKept();
         recorder.ended(isGood ? 0 : 1, result.fingerprint());
-        end(isGood ? State.HELD : State.FAILED, result, List.of());
-    }
-
-    private void end(State last, RunResult result, List<String> notes) {
-        List<String> findings = new ArrayList<>(notes);
-        result.violations().forEach(violation -> findings.add(violation.text()));
-        result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
-        synchronized (this) {
-            checks = result.checks();
-            total = LiveMetrics.total(result);
-            end(last, findings);
-        }
+        return Ending.of(isGood ? State.HELD : State.FAILED, result, List.of());
     }
 
     private static String reason(Throwable e) {
@@ -224,13 +228,15 @@ final class Job implements ProgressListener {
         state = State.RUNNING;
     }
 
-    private synchronized void end(State last, List<String> reasons) {
+    private synchronized void end(Ending ending) {
         crossed = thresholds.outcomes().stream()
                 .filter(one -> !one.isKept())
                 .map(one -> one.threshold() + " " + one.text() + breachesOf(one.threshold()))
                 .toList();
-        messages = reasons;
-        state = last;
+        messages = ending.messages();
+        checks = ending.checks();
+        total = ending.total();
+        state = ending.state();
     }
 
     private String breachesOf(String threshold) {
