@@ -59,6 +59,18 @@ final class Execution {
         repliedUpTo = Math.max(repliedUpTo, sequence);
     }
 
+    /** Reports the batch that reads wait for. Proactive recovery may discard the records from which it follows. */
+    void reportReadBarrier(NodeContext context) {
+        if (replica.reportsPromises && !replica.options.recovery().isOn()) {
+            context.emit(new PromiseEvent.ReadsBlocked(Math.max(repliedUpTo, replica.executed)));
+        }
+    }
+
+    /** Called when the view changes. A cached tentative reply would otherwise count as a reply of the new view. */
+    void checkRolledBack() {
+        check(!replica.reportsPromises || !isTentative(), "no tentative batch outlives its view");
+    }
+
     /** Returns a snapshot of the state. It is valid as a checkpoint only if no batch is tentative. */
     ServiceState state() {
         return new ServiceState(replica.executed, machine.snapshot(), table.snapshot());
@@ -145,6 +157,7 @@ final class Execution {
             checkEqual(machine.stateHash(), undone.machineBefore.hash(), "a rollback restores the committed state");
             context.emit(new PbftEvent.TakenBack(undone.sequence));
             context.sometimes(!undone.before.isEmpty(), "tentatively executed requests are rolled back");
+            reportReadBarrier(context);
         }
     }
 

@@ -81,6 +81,11 @@ public final class IssuedRequests {
         return contradicted;
     }
 
+    /** Returns whether a replica has executed this request or a later one of its lane. */
+    public boolean isExecuted(int client, int laneNumber, long timestamp) {
+        return lane(client, laneNumber).executed >= timestamp;
+    }
+
     /** Returns the highest sequence number executed by any replica. */
     public long executedUpTo() {
         return executedUpTo;

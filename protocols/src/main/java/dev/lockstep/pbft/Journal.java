@@ -7,6 +7,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.PbftOptions.Persistence;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ final class Journal {
 
     private final Persistence persistence;
     private final Release release;
+    private final WriteAheadAudit audit;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /** The sequence number of each log record, in log order. */
     private final ArrayDeque<Long> sequences = new ArrayDeque<>();
@@ -39,6 +41,7 @@ final class Journal {
     Journal(Persistence persistence, Release release) {
         this.persistence = persistence;
         this.release = release;
+        audit = new WriteAheadAudit(persistence);
     }
 
     /** Avoids a cast to an interface when a message leaves the queue, which is slow if groups run on several threads. */
@@ -52,6 +55,7 @@ final class Journal {
 
     /** Appends a log record for the given sequence number. */
     void record(NodeContext context, long sequence, Object entry, int sizeBytes) {
+        audit.onWrite();
         if (persistence != Persistence.MEMORY) {
             context.storage().append(entry, sizeBytes);
             sequences.add(sequence);
@@ -83,6 +87,7 @@ final class Journal {
 
     /** Writes a storage cell, unless persistence is off. */
     void put(NodeContext context, String cell, Object value, long sizeBytes) {
+        audit.onWrite();
         if (persistence != Persistence.MEMORY) {
             context.storage().put(cell, value, sizeBytes);
             unsynced = true;
@@ -134,11 +139,14 @@ final class Journal {
         if (persistence == Persistence.BLOCKING && unsynced) {
             context.storage().force();
             unsynced = false;
+            audit.onForce();
         }
         if (persistence != Persistence.BACKGROUND || (!unsynced && waiting.isEmpty())) {
+            audit.onSend(context, message);
             release.release(context, message);
             return;
         }
+        audit.onQueue();
         waiting.add(new Waiting(message));
         if (!syncing) {
             sync(context);
@@ -147,9 +155,11 @@ final class Journal {
 
     /** Releases the messages covered by the completed sync, and starts another sync if any remain. */
     void onSynced(NodeContext context) {
+        audit.onSyncEnd();
         for (int left = covered; left > 0; left--) {
             Waiting next = waiting.poll();
             if (next != null) {
+                audit.onDequeue(context, next.message(), waiting.size());
                 release.release(context, next.message);
             }
         }
@@ -164,11 +174,17 @@ final class Journal {
         return waiting.isEmpty();
     }
 
+    /** Returns the messages that wait for a sync. */
+    List<ReplicaMessage> queued() {
+        return waiting.stream().map(Waiting::message).toList();
+    }
+
     void checkState() {
         check(syncing || isIdle(), "messages wait only for a sync in progress");
     }
 
     private void sync(NodeContext context) {
+        audit.onSyncStart();
         syncing = true;
         unsynced = false;
         covered = waiting.size();

@@ -71,6 +71,7 @@ final class Ordering {
 
     /** Assigns the slot's sequence number to a batch. Only the primary may call this. */
     void propose(NodeContext context, Slot slot, Batch batch) {
+        check(!replica.reportsPromises || slot.prePrepare == null, "a primary assigns a sequence number once per view");
         check(
                 replica.isActivePrimary(),
                 "replica %d proposes in view %d, which it does not lead",

@@ -110,6 +110,9 @@ final class PbftNode implements Node {
         context.emit(new PbftEvent.Recovered(replica.view(), replica.executed, amnesiac));
         if (replica.reportsPromises) {
             context.emit(CrashRecovery.report(replica, viewChanges.lastChosen()));
+            context.emit(new PromiseEvent.Configured(
+                    replica.quorums, replica.options.authentication(), replica.options.log()));
+            execution.reportReadBarrier(context);
         }
         if (!replica.isActive()) {
             context.emit(new ViewChangeResumed(replica.view()));
@@ -234,6 +237,9 @@ final class PbftNode implements Node {
             ordering.checkState();
             requestHandler.checkState();
         }
+        if (replica.reportsPromises && replica.isActivePrimary()) {
+            pool.checkQueued();
+        }
     }
 
     private void onRequest(NodeContext context, int from, Request request) {
@@ -251,6 +257,9 @@ final class PbftNode implements Node {
     }
 
     private void onTransferMessage(NodeContext context, int from, TransferMessage message) {
+        if (replica.reportsPromises && message instanceof Status report && report.replica() == from) {
+            context = new StatusAudit(context, replica, report);
+        }
         if (message instanceof Status status) {
             retransmission.onStatus(context, from, status);
         } else if (message instanceof FetchBatch fetch) {
@@ -273,6 +282,9 @@ final class PbftNode implements Node {
             proposer.continueAfter(Math.max(proposer.lastAssigned(), replica.executed));
             proposer.propose(context);
             requestHandler.serveWaitingReads(context);
+        }
+        if (context instanceof StatusAudit audit) {
+            audit.verify(journal, checkpoints, viewChanges);
         }
     }
 

@@ -44,4 +44,20 @@ public sealed interface PromiseEvent extends DiagnosticEvent {
 
     /** A replica received an authentic checkpoint message. */
     record CheckpointReceived(int sender, long sequence) implements PromiseEvent {}
+
+    /** The options of a starting replica that decide which messages it accepts. */
+    record Configured(Quorums quorums, PbftOptions.Authentication authentication, LogOptions log)
+            implements PromiseEvent {}
+
+    /** After a start or a rollback, a replica serves no unordered read until it has executed this batch. */
+    record ReadsBlocked(long sequence) implements PromiseEvent {}
+
+    /** A replica sent a message of this type before the writes on which it depends were durable. */
+    record SentEarly(String messageType) implements PromiseEvent {}
+
+    /** A replica rejected a view-change or new-view message as invalid. */
+    record Rejected(int author, long view, boolean isNewView) implements PromiseEvent {}
+
+    /** A replica began to fetch a checkpoint. */
+    record FetchStarted(long sequence, long digest) implements PromiseEvent {}
 }

@@ -114,6 +114,14 @@ final class RequestPool {
         }
     }
 
+    /** Asserts that a primary has not lost the awaited request. Otherwise a view change would hide the loss. */
+    void checkQueued() {
+        Request head = hasQueued() ? null : awaited();
+        check(
+                head == null || !mayBeOrdered(lanes.index(head.client(), head.lane()), head),
+                "a primary queues every request that it may order");
+    }
+
     /** Queues a request for ordering. */
     void enqueue(Request request) {
         queue.add(request);

@@ -33,6 +33,7 @@ final class ViewChanges {
     private final ViewChangeValidator validator;
     private final NewViews newViews;
     private final Listener listener;
+    private final ViewChangeAudit audit;
     /** The latest view-change message from each replica. */
     private final @Nullable ViewChange[] latest;
     /** The current view's new-view message; null in view 0 and during a view change. */
@@ -61,6 +62,7 @@ final class ViewChanges {
         NewViewRule rule = NewViewRule.of(replica.options, replica.quorums);
         validator = new ViewChangeValidator(replica, rule);
         latest = new ViewChange[replica.quorums.replicas()];
+        audit = new ViewChangeAudit(replica, latest);
         newViews = replica.authentication.signs()
                 ? new SignedNewViews(replica, ordering, rule, validator, latest)
                 : new AcknowledgedNewViews(replica, journal, rule, validator, latest, context);
@@ -77,6 +79,15 @@ final class ViewChanges {
     @Nullable
     NewView current() {
         return current;
+    }
+
+    ViewChangeAudit audit() {
+        return audit;
+    }
+
+    /** Returns whether a recovery has invalidated a message in this view. For a twin, that may be its own. */
+    boolean hasVoided() {
+        return replica.view() == voidedInView;
     }
 
     /** Restores the stored new-view and view-change messages after a restart. */
@@ -113,6 +124,7 @@ final class ViewChanges {
         newViews.onViewChanged();
         timer.viewChangeStarted(context);
         context.emit(new PbftEvent.ViewChangeStarted(newView));
+        execution.checkRolledBack();
         ViewChange viewChange = own.build(context);
         if (replica.reportsPromises) {
             context.emit(
@@ -142,6 +154,7 @@ final class ViewChanges {
         } else if (message instanceof NewView newView && newView.view() >= 1 && newView.replica() != replica.id) {
             onCandidate(context, newViews.onNewView(context, newView));
         }
+        audit.reportIfRejected(context, from, message);
     }
 
     /** Discards the view-change messages that the recovery of their authors has invalidated. */
@@ -159,6 +172,9 @@ final class ViewChanges {
      * Asserts that a primary waits only while its messages do not determine the new view. Otherwise the next view would hide the omission. Discarding a message can also make the others sufficient, but causes no new attempt.
      */
     void checkState(NodeContext context) {
+        if (journal.isIdle() && !hasVoided()) {
+            audit.checkTimer(timer.isRunning());
+        }
         if (replica.isActive()
                 || replica.primary() != replica.id
                 || unsentNewView != null
@@ -193,6 +209,7 @@ final class ViewChanges {
     }
 
     private void accept(NodeContext context, ViewChange message) {
+        long viewBefore = replica.view();
         latest[message.replica()] = message;
         Named named = message.named();
         context.emit(new PbftEvent.ViewChangeTaken(message.view(), named.replica(), named.digest()));
@@ -205,6 +222,7 @@ final class ViewChanges {
         join(context);
         checkQuorum(context);
         checkBelow(replicasAhead(), replica.quorums.weak(), "a replica joins f + 1 others that request later views");
+        audit.checkJoined(viewBefore);
     }
 
     private int replicasAhead() {
@@ -230,6 +248,9 @@ final class ViewChanges {
             save(context, new SavedView(newView.view(), newView, List.of()));
             enter(context, candidate, decision);
         } else if (newView.view() == replica.view()) {
+            if (replica.reportsPromises) {
+                context.emit(new PromiseEvent.Rejected(replica.primary(), replica.view(), true));
+            }
             context.emit(new PbftEvent.NewViewRefused(newView.view()));
             context.sometimes(true, "a backup rejects an invalid new-view message");
             start(context, newView.view() + 1);
@@ -374,6 +395,7 @@ final class ViewChanges {
         unsentNewView = null;
         newViews.onViewChanged();
         newViews.retain(candidate.viewChanges());
+        execution.checkRolledBack();
         context.emit(new PbftEvent.NewViewAccepted(newView, candidate.viewChanges()));
         context.emit(new PbftEvent.ViewEntered(newView.view(), decision.stable().sequence(), decision.chosen()));
         context.sometimes(!decision.chosen().isEmpty(), "a new view orders prepared batches again");

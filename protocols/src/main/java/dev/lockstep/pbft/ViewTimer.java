@@ -103,7 +103,22 @@ final class ViewTimer {
         check(running || pool.oldest() == null, "the view-change timer runs while a request is awaited");
     }
 
+    boolean isRunning() {
+        return running;
+    }
+
+    /** Asserts that a deadline moves only after an execution. Otherwise a primary could starve a request. */
+    void checkNotPostponed() {
+        if (replica.reportsPromises && isRunning()) {
+            Request watched = awaited;
+            check(
+                    replica.isActive() && (watched == null || !pool.isWaiting(watched)),
+                    "the view-change timer restarts only when its request has executed");
+        }
+    }
+
     private void start(NodeContext context) {
+        checkNotPostponed();
         running = true;
         expired = false;
         awaited = pool.oldest();

@@ -70,8 +70,12 @@ public final class ReplicaUnderTest {
     }
 
     Replica replica() {
+        return node().replica();
+    }
+
+    PbftNode node() {
         PbftNode working = node instanceof ProactiveNode proactive ? proactive.inner() : (PbftNode) node;
-        return Objects.requireNonNull(working).replica();
+        return Objects.requireNonNull(working);
     }
 
     /** How far a recovery has come, if the replica recovers. */

@@ -35,6 +35,7 @@ public final class PbftInvariants implements Invariant {
     private final IssuedRequests issued;
     private final RecentBatches batches;
     private final NewViewIsProved proofCheck;
+    private final ClaimsAreTrue claimCheck;
     private final List<PbftInvariant> invariants;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
@@ -64,6 +65,7 @@ public final class PbftInvariants implements Invariant {
         batches = new RecentBatches(cluster);
         proofCheck = new NewViewIsProved(replicas, quorums.faulty());
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
+        claimCheck = new ClaimsAreTrue(options, quorums, faulty, issued, checkpointAgreement::mayExist);
         invariants = List.of(
                 new PreparedAgreement(committed, batches),
                 new Agreement(committed, batches),
@@ -86,7 +88,8 @@ public final class PbftInvariants implements Invariant {
                 new VotesAreCast(replicas, faulty),
                 new RemembersPromises(options, quorums, evidence, faulty),
                 new Watermarks(replicas, faulty),
-                new ReplyQuorums(options, replicas, quorums.faulty()));
+                new ReplyQuorums(options, replicas, quorums.faulty()),
+                claimCheck);
         byEvent = new ClassTable<>(kind -> invariants.stream()
                 .filter(invariant -> invariant.events().contains(kind))
                 .toArray(PbftInvariant[]::new));
@@ -154,6 +157,7 @@ public final class PbftInvariants implements Invariant {
             check(node, accepted);
         } else if (event instanceof PbftEvent.ViewChangeTaken taken) {
             evidence.add(taken);
+            claimCheck.addHolder(node, taken.view(), taken.digest());
         } else {
             check(node, pbftEvent);
         }

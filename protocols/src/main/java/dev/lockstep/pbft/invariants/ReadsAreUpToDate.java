@@ -8,6 +8,7 @@ import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.pbft.Quorums;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -65,6 +66,7 @@ public final class ReadsAreUpToDate implements Invariant {
                 PbftEvent.Recovered.class,
                 PbftEvent.RecoveryCompleted.class,
                 PbftEvent.ReadAnswered.class,
+                PromiseEvent.ReadsBlocked.class,
                 PbftEvent.Believed.class);
     }
 
@@ -98,6 +100,15 @@ public final class ReadsAreUpToDate implements Invariant {
             state.tentative = NONE;
         } else if (event instanceof PbftEvent.ReadAnswered && !faulty.areTooMany() && !faulty.wasFaulty(node)) {
             check(node, state);
+        } else if (event instanceof PromiseEvent.ReadsBlocked blocked
+                && !faulty.areTooMany()
+                && !faulty.wasFaulty(node)
+                && blocked.sequence() < state.replied) {
+            throw violation("replica " + node + " would serve reads from its state after batch " + blocked.sequence()
+                            + ", although it had sent replies for batch " + state.replied)
+                    .rule("replies-forgotten")
+                    .nodes(node)
+                    .index(blocked.sequence(), state.replied);
         }
     }
 

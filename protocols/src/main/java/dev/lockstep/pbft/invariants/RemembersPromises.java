@@ -55,6 +55,10 @@ final class RemembersPromises extends PbftInvariant {
             checkViewChange(node, built);
         } else if (event instanceof LogRecovered log && trustsDisk) {
             checkRestart(node, log);
+        } else if (event instanceof PromiseEvent.SentEarly early) {
+            throw violation("replica " + node + " sent a " + early.messageType() + " before its state was durable")
+                    .rule("sent-before-durable")
+                    .nodes(node);
         }
     }
 

@@ -78,6 +78,11 @@ class PromisesTest {
     }
 
     @Test
+    void noMessagePrecedesItsWrites() {
+        violates("sent a Commit before its state was durable", 0, new PromiseEvent.SentEarly("Commit"));
+    }
+
+    @Test
     void noBatchIsAcceptedAboveTheHighWatermark() {
         observe(0, new PbftEvent.Accepted(0, 8, Batch.NULL));
         violates("outside its watermarks", 0, new PbftEvent.Accepted(0, 9, Batch.NULL));

@@ -6,6 +6,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.Batch;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftOptions;
+import dev.lockstep.pbft.PromiseEvent;
 import dev.lockstep.pbft.ReplicaUnderTest;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,17 @@ class ReadsAreUpToDateTest {
         check.observe(10, 4, new PbftEvent.Believed(0, 7, true, BitSet.valueOf(new long[] {3}), new BitSet()));
 
         violates(11, "had sent replies for batch 1");
+    }
+
+    @Test
+    void aRestartBlocksReadsUpToTheLastReplyEvenIfNoReadArrives() {
+        check.observe(1, 0, executed(1));
+        check.observe(2, 0, executed(2));
+        check.observe(9, 0, new PbftEvent.Recovered(0, 0, false));
+        check.observe(9, 0, new PromiseEvent.ReadsBlocked(1));
+
+        assertThatThrownBy(() -> check.observe(9, 0, new PromiseEvent.ReadsBlocked(0)))
+                .hasMessageContaining("would serve reads from its state after batch 0");
     }
 
     private static PbftEvent executed(long sequence) {
