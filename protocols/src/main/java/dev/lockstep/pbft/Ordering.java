@@ -113,6 +113,9 @@ final class Ordering {
         if (slot == null || from != replica.primary() || slot.stage != Stage.EMPTY) {
             return;
         }
+        if (slot.sequence <= replica.coveredByNewView) { // §4.4
+            return;
+        }
         context.charge(CpuWork.DIGEST, 1);
         if (replica.authentication.verify(context, message) && batch.digest() == message.digest()) {
             slot.assign(message, null);

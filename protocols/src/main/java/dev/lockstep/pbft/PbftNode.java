@@ -384,7 +384,7 @@ final class PbftNode implements Node {
         SavedView saved = recovery.view(context.storage());
         if (saved != null) {
             replica.moveTo(saved.view(), saved.newView() != null || saved.view() == 0);
-            viewChanges.recover(saved);
+            viewChanges.recover(context, saved);
         }
         recovery.readLog(context.storage());
         execution.markReplied(recovery.lastReplied(context.storage()));

@@ -103,6 +103,7 @@ final class Proposer {
     /** Resumes assigning sequence numbers after the given one. */
     void continueAfter(long sequence) {
         lastAssigned = Math.max(sequence, replica.log.low());
+        lastAssigned = Math.max(lastAssigned, replica.coveredByNewView);
     }
 
     /** Queues the known unexecuted requests at a new primary, to be ordered after the chosen batches (OSDI'99 §4.4). */

@@ -33,6 +33,12 @@ final class Replica {
     /** The sequence number of the last batch that is both committed and executed. */
     long executed;
 
+    /**
+     * The highest sequence number that the view's new-view message covers (max-s). Only later ones may be assigned. The
+     * low watermark does not ensure that, because it stays behind until the view's checkpoint has been fetched.
+     */
+    long coveredByNewView;
+
     Replica(NodeContext context, Cluster cluster, PbftOptions options, Incarnations incarnations) {
         id = context.id();
         this.cluster = cluster;

@@ -7,6 +7,7 @@ import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
 import dev.lockstep.pbft.NewViewRule.Decision;
 import dev.lockstep.pbft.NewViews.Candidate;
@@ -91,8 +92,9 @@ final class ViewChanges {
     }
 
     /** Restores the stored new-view and view-change messages after a restart. */
-    void recover(SavedView saved) {
+    void recover(NodeContext context, SavedView saved) {
         current = saved.newView();
+        recordCovered(context);
         own.recover(saved.viewChanges());
         newViews.retain(saved.viewChanges());
     }
@@ -105,6 +107,19 @@ final class ViewChanges {
         }
         List<Chosen> chosen = candidate.chosen();
         return chosen.isEmpty() ? 0 : chosen.get(chosen.size() - 1).sequence();
+    }
+
+    private void recordCovered(NodeContext context) {
+        if (!RuntimeFeature.ORDERING_AFTER_NEW_VIEW.isIn(context)) {
+            return;
+        }
+        long checkpoint = current instanceof CodedNewView coded ? coded.stable().sequence() : 0;
+        if (current instanceof SignedNewView signed) {
+            for (ViewChange viewChange : signed.viewChanges()) {
+                checkpoint = Math.max(checkpoint, viewChange.stableSequence());
+            }
+        }
+        replica.coveredByNewView = Math.max(checkpoint, lastChosen());
     }
 
     /** Resumes a view change after a restart by sending the view-change message again. */
@@ -392,6 +407,7 @@ final class ViewChanges {
         execution.rollBack(context);
         replica.moveTo(newView.view(), true);
         current = newView;
+        recordCovered(context);
         unsentNewView = null;
         newViews.onViewChanged();
         newViews.retain(candidate.viewChanges());

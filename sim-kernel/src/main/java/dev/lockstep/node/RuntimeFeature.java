@@ -90,6 +90,8 @@ public enum RuntimeFeature {
     PROMISE_CHECKS(6),
     /** A Byzantine PBFT replica that falsifies fields also attaches genuine certificates to false claims. */
     REUSED_CERTIFICATES(6),
+    /** A PBFT replica that lacks the checkpoint from which its view starts orders no batch at or below it. */
+    ORDERING_AFTER_NEW_VIEW(6),
 
     /** The fallback ping of SWIM and its response are distinct from the datagrams of a probe. */
     SWIM_TRANSPORTS(6),

@@ -11,6 +11,7 @@ import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.MessageKind;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.PromiseEvent;
+import dev.lockstep.pbft.Quorums;
 import dev.lockstep.pbft.ViewMessage.Held;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
@@ -86,6 +87,17 @@ class PromisesTest {
     void noBatchIsAcceptedAboveTheHighWatermark() {
         observe(0, new PbftEvent.Accepted(0, 8, Batch.NULL));
         violates("outside its watermarks", 0, new PbftEvent.Accepted(0, 9, Batch.NULL));
+    }
+
+    @Test
+    void noBatchIsAcceptedBeforeTheCheckpointOfItsView() {
+        Watermarks watermarks = new Watermarks(4, new FaultyReplicas(Quorums.of(4)));
+        watermarks.checkPromise(3, restart(List.of(), List.of()));
+        watermarks.check(3, new PbftEvent.ViewEntered(1, 4, List.of()));
+
+        watermarks.check(3, new PbftEvent.Accepted(1, 5, Batch.NULL));
+        assertThatThrownBy(() -> watermarks.check(3, new PbftEvent.Accepted(1, 4, Batch.NULL)))
+                .hasMessageContaining("starts from checkpoint 4");
     }
 
     private static PromiseEvent restart(List<Prepared> p, List<PrePrepared> q) {
