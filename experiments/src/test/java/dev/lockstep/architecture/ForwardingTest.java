@@ -114,6 +114,9 @@ class ForwardingTest {
             new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),
             new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
             new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),
+            new Exemption(
+                    "StepAudit\\S+ could not be probed.*",
+                    "needs a running server; every test of a Raft election passes through it"),
             new Exemption("Contradiction.onStore .*", "alters messages only"),
             new Exemption("ObservedValuesModel.narrowedTo .*", "is already narrowed"),
             new Exemption("JfrGcMeter.(awaitAll|close) .*", "the beans are synchronous and hold no resource"));

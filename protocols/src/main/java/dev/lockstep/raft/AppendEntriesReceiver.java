@@ -98,6 +98,7 @@ final class AppendEntriesReceiver {
             checkNot(server.log.matches(first, entries.get(known).term()), "only a conflicting entry is truncated");
             server.assume(first > server.commitIndex);
             server.log.truncateFrom(context.storage(), first);
+            server.checkUnsyncedFrom(first);
             context.emit(new RaftEvent.LogTruncated(first));
             context.sometimes(first <= server.log.baseIndex() + 1, "a follower truncates its log back to its snapshot");
             context.sometimes(known > 0, "a follower finds a conflict in the middle of a batch");

@@ -125,6 +125,9 @@ final class Compaction {
         }
         context.emit(new RaftEvent.SnapshotTaken(
                 index, snapshot.lastTerm(), snapshot.state().hash(), snapshot.sizeBytes()));
+        if (server.isAudited) {
+            context.emit(new Claim.SnapshotConfiguration(index, snapshot.configuration()));
+        }
         long unwrittenBytes =
                 snapshot.sizeBytes() - (policy.incremental() ? snapshot.state().sizeBytes() : 0);
         write(context.storage(), snapshot, unwrittenBytes);

@@ -113,6 +113,7 @@ final class LeadershipTransfer {
             timeoutNowSent = true;
             leader.leaseRevoked = true;
             leader.nextRound();
+            leader.audit.onTimeoutNow(context, server, action.to());
             check(server.mayLead(action.to()), "leadership goes only to a server that may lead");
             check(leader.leaseRevoked, "the lease ends before another server is told to campaign");
             context.send(action.to(), new TimeoutNow(server.term(), leader.round));

@@ -201,6 +201,7 @@ final class Membership {
     }
 
     private void begin(NodeContext context, Leader leader, Change current, BitSet newVoters) {
+        leader.audit.onChangeBegun(server);
         check(leader.newcomers.isEmpty(), "no server still catches up for an earlier change");
         if (newVoters.isEmpty()) {
             propose(context, leader, current);
@@ -223,6 +224,7 @@ final class Membership {
         leader.newcomers.clear();
         Configuration from = server.configuration();
         Configuration to = Reconfiguration.target(from, current.action);
+        leader.audit.onChangeProposed(context, server, to);
         replication.propose(context, leader, Reconfiguration.step(from, to, options.changes()));
     }
 

@@ -209,6 +209,11 @@ final class RaftLog {
         return durableIndex;
     }
 
+    /** Returns the highest index that will count as durable once the sync in progress completes. For assertions. */
+    long coveredIndex() {
+        return Long.max(syncingIndex, durableIndex);
+    }
+
     boolean isSyncing() {
         return syncing;
     }

@@ -130,6 +130,7 @@ final class RaftNode implements Node {
 
     @Override
     public void start(NodeContext context) {
+        context = StepAudit.ofStart(context, server, isNew);
         server.ticks.start(context);
         RaftLog log = server.log;
         if (!isNew) {
@@ -163,6 +164,7 @@ final class RaftNode implements Node {
         if (lostLog != null) {
             lostLog.start(context);
         }
+        StepAudit.finish(context);
     }
 
     @Override
@@ -218,6 +220,7 @@ final class RaftNode implements Node {
             return;
         }
         announceTermAndVote(context);
+        context = StepAudit.ofTimeout(context, server, timer);
         if (timer == RaftTimer.ELECTION) {
             election.onTimeout(context);
         } else if (forwarding != null && (timer == RaftTimer.REQUEST || timer == RaftTimer.READ_INDEX)) {
@@ -247,6 +250,7 @@ final class RaftNode implements Node {
             }
         }
         advance(context);
+        StepAudit.finish(context);
     }
 
     /** Lets each component react to the state changes that a message or a timeout has caused. */
@@ -270,10 +274,12 @@ final class RaftNode implements Node {
     }
 
     private void step(NodeContext context, int from, ServerMessage message, long term) {
+        context = StepAudit.ofMessage(context, server, from, message, term);
         server.observeTerm(context, term);
         server.readPromises.onMessage(context, message);
         onServerMessage(context, from, message);
         server.persistTermAndVote(context);
+        StepAudit.finish(context);
     }
 
     private void onServerMessage(NodeContext context, int from, ServerMessage message) {

@@ -79,6 +79,7 @@ public final class Reads {
         boolean isLocal = mode == ReadMode.LOCAL_STALE
                 || (mode == ReadMode.LEASE && server.role() instanceof Leader leader && holdsLease(context, leader));
         if (isLocal) {
+            LeaderAudit.onLocalRead(context, server);
             server.readPromises.onRead(applier.lastApplied());
             serve(context, client, request);
         }
@@ -111,6 +112,7 @@ public final class Reads {
      * newer leader.
      */
     void onReply(Leader leader, int follower, long term, long round) {
+        leader.audit.onResponse(server, follower, term, round);
         if (term == server.term()) {
             long doneBefore = leader.confirmations.done();
             leader.confirmations.onResponse(follower, round);
@@ -173,6 +175,7 @@ public final class Reads {
         }
         leader.reads.add(new PendingRead(from, request, requestId, readIndex, leader.confirmations.begun() + 1));
         leaderRole = leader;
+        leader.audit.onReadQueued(server, leader);
     }
 
     private void serveReadyReads(NodeContext context, Leader leader) {
@@ -183,6 +186,7 @@ public final class Reads {
         PendingRead read = leader.reads.peek();
         while (read != null && read.isDue(leader.confirmations.done(), applier.lastApplied())) {
             leader.reads.remove();
+            leader.audit.onReadDue(server, read);
             server.readPromises.onRead(read.readIndex());
             checkAtMost(
                     read.confirmation(),

@@ -151,6 +151,7 @@ final class Replication {
             progress.startInterval();
         }
         leader.readAudit.onHeartbeat(context, server, leader);
+        leader.audit.onHeartbeat(context, server, leader);
         if (leases) {
             leader.confirmations.begin(server.id, leader.round, context.monotonicNanos());
         }
@@ -185,6 +186,7 @@ final class Replication {
         // A follower can be ahead of its leader only if the leader lost its disk and won the same term again.
         long matchIndex = Math.min(reply.matchIndex(), server.log.lastIndex());
         leader.matchIndexes.raise(follower, matchIndex);
+        leader.audit.onAcknowledged(context, server, leader, follower);
         leader.acknowledgedRounds[follower] = Math.max(leader.acknowledgedRounds[follower], reply.round());
         leader.progress[follower].accepted(matchIndex, reply.round());
         snapshots.onMatch(leader, follower, matchIndex);
@@ -413,6 +415,7 @@ final class Replication {
         if (server.options.isWitness(follower)) {
             AppendEntries metadata =
                     build(leader, previous, withEntries ? metadataBatch(leader, previous) : LogSlice.EMPTY);
+            leader.audit.onSentToWitness(server, leader, metadata);
             transmit(context, follower, progress, metadata, metadata.entries().sizeBytes());
             return;
         }

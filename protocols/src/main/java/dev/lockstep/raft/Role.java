@@ -115,6 +115,7 @@ sealed interface Role {
         final Confirmations confirmations;
 
         final ReadAudit readAudit = new ReadAudit();
+        final LeaderAudit audit;
 
         /**
          * Whether this leader has sent TimeoutNow, which revokes its lease for the rest of the term (dissertation
@@ -143,6 +144,7 @@ sealed interface Role {
             recentActive.set(0, servers);
             releasedIndex = lastIndex;
             firstIndex = lastIndex + 1;
+            audit = new LeaderAudit(servers);
             confirmations = new Confirmations(servers, configuration);
             sendTo(configuration);
         }

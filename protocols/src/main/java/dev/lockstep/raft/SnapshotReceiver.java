@@ -66,6 +66,7 @@ final class SnapshotReceiver {
             incoming.receivedBytes += message.dataBytes();
             Snapshot snapshot = message.snapshot();
             if (snapshot != null) {
+                checkComplete(incoming, snapshot);
                 install(context, follower, snapshot, message.dataBytes());
                 return;
             }
@@ -88,10 +89,20 @@ final class SnapshotReceiver {
         partial = null;
         Compaction.write(context.storage(), snapshot, lastChunkBytes);
         server.log.replaceBy(context.storage(), snapshot);
+        server.checkUnsyncedFrom(1);
         compaction.onInstalled(snapshot);
         applier.restore(context, snapshot);
         server.useLatestConfiguration(context);
         appendReceiver.onVerified(context, follower, snapshot.lastIndex());
+    }
+
+    /** The last chunk carries the whole state, so nothing else would reveal a missing or foreign chunk. */
+    private void checkComplete(Incoming chunks, Snapshot whole) {
+        if (server.isAudited) {
+            checkEqual(chunks.lastIndex, whole.lastIndex(), "all chunks belong to one snapshot");
+            checkEqual(chunks.receivedBytes, whole.sizeBytes(), "each byte of a snapshot is received once");
+            checkEqual(chunks.term, server.term(), "all chunks come from one leader");
+        }
     }
 
     /** A partially received snapshot. */

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Value;
+import dev.lockstep.raft.Claim;
 import dev.lockstep.raft.LogEndRecovered;
 import dev.lockstep.testing.Effect;
 import dev.lockstep.testing.RecordingContext;
@@ -228,6 +229,6 @@ public abstract class TraceCluster<O extends Record> {
     }
 
     private static boolean isForPromiseChecks(Object event) {
-        return event instanceof PromiseEvent || event instanceof LogEndRecovered;
+        return event instanceof PromiseEvent || event instanceof LogEndRecovered || event instanceof Claim;
     }
 }

@@ -85,20 +85,18 @@ class FiguresOfThePaperTest {
         }
     }
 
-    /** What §5.4.2 is for: a leader that tells its followers to commit what a majority holds breaks a promise in (d). */
+    /** What §5.4.2 is for: a leader that tells its followers to commit what a majority holds is found in (c), before (d). */
     @Test
     void figure8ALeaderThatCommitsByCountingEntriesOfOlderTermsIsFoundOut() {
-        ScriptedCluster cluster = playFigure8UpToC((from, to, message) -> {
+        ScriptedCluster.Script committingEarly = (from, to, message) -> {
             Message passed = nothingOfTerm4(to, message);
             return passed instanceof AppendEntries entries && entries.term() == 4 ? committing(2, entries) : passed;
-        });
-        assertThat(cluster.server(2).commitIndex).isEqualTo(2);
+        };
 
-        cluster.crash(0).restart(4).allMessagesArrive();
-        assertThatThrownBy(() -> cluster.elect(4).run(A_WHILE))
+        assertThatThrownBy(() -> playFigure8UpToC(committingEarly))
                 .isInstanceOfSatisfying(
                         InvariantViolation.class,
-                        violation -> assertThat(violation.invariant()).isEqualTo("committed-stays"));
+                        violation -> assertThat(violation.invariant()).isEqualTo("commit-rule"));
     }
 
     /** (a) to (c); in (c) this becomes of the messages of S1, and those of others arrive. */

@@ -8,14 +8,18 @@ import java.util.BitSet;
 /**
  * Checks that a leader commits an entry only when it is durable on a majority of the voters (§5.3, Figure 2), and
  * commits by counting replicas only in its own term (§5.4.2). The voters are those of the latest configuration in the
- * leader's log, committed or not (dissertation 4.1). A joint configuration requires both majorities (4.3).
+ * leader's log, committed or not (dissertation 4.1). A joint configuration requires both majorities (4.3). Any other
+ * server commits only what a leader has committed.
  */
 final class CommitRule extends RaftInvariant {
 
     private final ReplicaLogs logs;
 
+    /** The highest index that a leader has committed, or that a server has recovered in a snapshot. */
+    private long committedIndex;
+
     CommitRule(Cluster cluster, ReplicaLogs logs) {
-        super("commit-rule", cluster, RaftEvent.CommitAdvanced.class);
+        super("commit-rule", cluster, RaftEvent.CommitAdvanced.class, RaftEvent.Recovered.class);
         this.logs = logs;
     }
 
@@ -23,6 +27,7 @@ final class CommitRule extends RaftInvariant {
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.CommitAdvanced advanced && advanced.leader()) {
             long index = advanced.commitIndex();
+            committedIndex = Math.max(committedIndex, index);
             if (advanced.entryTerm() != advanced.term()) {
                 InvariantViolation violation = violation(
                                 "leader " + node + " of term " + advanced.term() + " committed entry " + index
@@ -44,6 +49,20 @@ final class CommitRule extends RaftInvariant {
                         .index(index);
                 throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
             }
+        } else if (event instanceof RaftEvent.CommitAdvanced learned) {
+            requireCommitted(node, learned.commitIndex());
+        } else if (event instanceof RaftEvent.Recovered recovered) {
+            committedIndex = Math.max(committedIndex, recovered.snapshotIndex());
+        }
+    }
+
+    private void requireCommitted(int node, long index) {
+        if (index > committedIndex && logs.checksPromises(node)) {
+            throw violation("server " + node + " committed entry " + index + ", but no leader has committed more than "
+                            + committedIndex)
+                    .rule("ahead-of-leader")
+                    .nodes(node)
+                    .index(index, committedIndex);
         }
     }
 

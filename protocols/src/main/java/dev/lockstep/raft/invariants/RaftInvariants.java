@@ -10,6 +10,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.raft.Claim;
 import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.LogEndRecovered;
 import dev.lockstep.raft.Persistence;
@@ -18,6 +19,7 @@ import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class RaftInvariants implements Invariant {
 
     private final ClassTable<Subscription> subscriptions = new ClassTable<>(this::subscription);
     private final ReplicaLogs logs;
+    private final ClaimsAreTrue claims;
     private final RaftInvariant[] invariants;
 
     /**
@@ -56,7 +59,8 @@ public final class RaftInvariants implements Invariant {
     private RaftInvariants(Cluster cluster, ReplicaLogs logs, List<RaftInvariant> invariants) {
         this.cluster = cluster;
         this.logs = logs;
-        this.invariants = invariants.toArray(new RaftInvariant[0]);
+        this.claims = new ClaimsAreTrue(cluster, logs);
+        this.invariants = Stream.concat(invariants.stream(), Stream.of(claims)).toArray(RaftInvariant[]::new);
         this.suspended = new long[cluster.replicas() + 1];
     }
 
@@ -101,6 +105,9 @@ public final class RaftInvariants implements Invariant {
         if (options.reads().mode() != ReadMode.LOCAL_STALE) {
             invariants.add(new ReadsAreCurrent(cluster, logs));
         }
+        if (options.sessions().areTimed()) {
+            invariants.add(new SessionsLast(cluster, logs, options.sessions()));
+        }
         return new RaftInvariants(cluster, logs, invariants);
     }
 
@@ -127,9 +134,11 @@ public final class RaftInvariants implements Invariant {
         return List.of(
                 RaftEvent.class,
                 LogEndRecovered.class,
+                Claim.class,
                 ClientEvent.Invoked.class,
                 NodeLifecycle.Crashed.class,
                 NodeLifecycle.BackedUp.class,
+                NodeLifecycle.Compromised.class,
                 NodeLifecycle.SyncedDataLost.class);
     }
 
@@ -153,11 +162,15 @@ public final class RaftInvariants implements Invariant {
             logs.recent().invocations().add(node, invoked);
         } else if (event instanceof LogEndRecovered recovered) {
             logs.recoveredLastTerm(node, recovered.lastTerm());
+        } else if (event instanceof Claim claim && diskLoss == null) {
+            claims.checkClaim(node, claim);
         } else if (event instanceof NodeLifecycle) {
             if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
                 loseDisk(node, event instanceof NodeLifecycle.Crashed ? "its disk" : "synced data");
             } else if (event instanceof NodeLifecycle.BackedUp) {
                 logs.freezeHorizon();
+            } else if (event instanceof NodeLifecycle.Compromised) {
+                logs.compromised();
             }
             for (RaftInvariant invariant : invariants) {
                 invariant.observe(timeNanos, node, event);

@@ -59,6 +59,9 @@ public final class ReplicaLogs {
     private long horizon;
     private boolean isHorizonFrozen;
 
+    /** Whether a node has become Byzantine. The second instance of a twin acts without reporting events. */
+    private boolean isCompromised;
+
     /** The servers that lost synced data and have not recovered since. */
     private final BitSet wiped = new BitSet();
 
@@ -135,6 +138,19 @@ public final class ReplicaLogs {
         lastTerms[server] = term;
     }
 
+    /** Returns whether a server runs with {@code RuntimeFeature.PROMISE_CHECKS}, and the model is complete. */
+    boolean checksPromises(int server) {
+        return reportsLastTerm.get(server) && !isCompromised;
+    }
+
+    void compromised() {
+        isCompromised = true;
+    }
+
+    long base(int server) {
+        return bases[server];
+    }
+
     long commitIndex(int server) {
         return commitIndexes[server];
     }
@@ -160,6 +176,11 @@ public final class ReplicaLogs {
     /** Returns whether a server's log has the given prefix hash at an index, and is durable up to that index. */
     boolean stores(int server, long index, long prefixHash) {
         return storedIndexes[server] >= index && holds(server, index, prefixHash);
+    }
+
+    /** Like {@link #stores}, but accepts a server that has not yet reported what is durable, as after a restart. */
+    boolean mayStore(int server, long index, long prefixHash) {
+        return storedIndexes[server] == 0 ? holds(server, index, prefixHash) : stores(server, index, prefixHash);
     }
 
     /** Stops the horizon from advancing, because a server may later be restored to its current log. */
