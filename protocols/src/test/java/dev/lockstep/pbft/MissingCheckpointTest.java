@@ -57,6 +57,12 @@ class MissingCheckpointTest {
     private static ViewChange ahead(ReplicaUnderTest replica, int sender) {
         List<Held> held = List.of(new Held(0, ServiceState.GENESIS_DIGEST), CHECKPOINT);
         return replica.shown(new ViewChange(
-                1, held, List.of(), List.of(), List.of(), sender, replica.key(sender).signature()));
+                1,
+                held,
+                List.of(),
+                List.of(),
+                List.of(),
+                sender,
+                replica.key(sender).signature()));
     }
 }

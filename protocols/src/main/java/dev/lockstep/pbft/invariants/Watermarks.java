@@ -20,7 +20,11 @@ final class Watermarks extends PbftInvariant {
     private final PbftEvent.@Nullable ViewEntered[] views;
 
     Watermarks(int replicas, FaultyReplicas faulty) {
-        super("within-watermarks", PbftEvent.Accepted.class, PbftEvent.CheckpointStable.class, PbftEvent.ViewEntered.class);
+        super(
+                "within-watermarks",
+                PbftEvent.Accepted.class,
+                PbftEvent.CheckpointStable.class,
+                PbftEvent.ViewEntered.class);
         this.faulty = faulty;
         lows = new long[replicas];
         distances = new long[replicas];

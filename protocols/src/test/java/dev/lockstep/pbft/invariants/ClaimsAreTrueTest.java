@@ -65,7 +65,9 @@ class ClaimsAreTrueTest {
     void aNewViewContainsOnlyViewChangesThatWereSentAndThatAQuorumHas() {
         List<ViewChange> messages = List.of(four.viewChange(0, 1), four.viewChange(1, 1), four.viewChange(2, 1));
         PbftEvent newView = new PbftEvent.NewViewAccepted(
-                new CodedNewView(1, List.of(), new Held(0, 0), List.of(), 1, four.key(1).codes(3)), messages);
+                new CodedNewView(
+                        1, List.of(), new Held(0, 0), List.of(), 1, four.key(1).codes(3)),
+                messages);
         violates("that replica 0 never sent", 2, newView);
 
         for (ViewChange message : messages) {
