@@ -46,6 +46,7 @@
         <include>notebooks/pictures/*</include>
         <include>%regex[experiments/examples/(?!.*/(target|lockstep-out)/)(.+/)?(pom[.]xml|README[.]md|[^/]+[.]yaml|(src|found)/.+)]</include>
         <include>experiments/README.md</include>
+        <include>experiments/peers/README.md</include>
         <include>experiments/property-tests/src/test/java/dev/lockstep/cluster/Figure8Test.java</include>
         <include>experiments/src/test/resources/dev/lockstep/validation/etcd-capacity.csv</include>
         <include>experiments/src/test/resources/tla/*.tla</include>

@@ -44,7 +44,8 @@
  * </ul>
  *
  * <p>Invariants and metrics observe {@link RaftEvent}s.
- * {@link dev.lockstep.raft.invariants.RaftInvariants} lists the safety properties.
+ * {@link dev.lockstep.raft.invariants.RaftInvariants} lists the safety properties. {@link StepAudit},
+ * {@link LeaderAudit}, {@link ReadAudit} and {@link ReadPromises} only assert, and decide nothing.
  *
  * <p>Its types are for users.
  */
