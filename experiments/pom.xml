@@ -330,7 +330,7 @@
                 </goals>
                 <configuration>
                   <executable>jupyter-nbconvert</executable>
-                  <commandlineArgs>--to ${notebooks.format} --execute --ExecutePreprocessor.timeout=300 --output-dir=target/notebooks ${notebooks}</commandlineArgs>
+                  <commandlineArgs>--to ${notebooks.format} --execute --ExecutePreprocessor.timeout=1800 --output-dir=target/notebooks ${notebooks}</commandlineArgs>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
                   <environmentVariables>
                     <JUPYTER_PATH>${jupyter.directory}</JUPYTER_PATH>
