@@ -2,8 +2,9 @@ package dev.lockstep.property;
 
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
+import org.jspecify.annotations.Nullable;
 
-/** Raft that keeps term and vote in memory only: after a restart, a server may vote a second time in a term. */
+/** Raft that does not recover its term and vote: after a restart, a server may vote a second time in a term. */
 public final class ForgetfulRaft extends FlawedRaft {
 
     @Override
@@ -13,15 +14,24 @@ public final class ForgetfulRaft extends FlawedRaft {
 
     @Override
     public String description() {
-        return "Raft that does not write down whom it voted for";
+        return "Raft that does not remember whom it voted for";
     }
 
     @Override
     Storage flawed(NodeContext context) {
         return new FlawedStorage(context.storage()) {
+            private boolean isWritten;
+
             @Override
             public void put(String cell, Object value, long sizeBytes) {
-                // the flaw
+                super.put(cell, value, sizeBytes);
+                isWritten = true;
+            }
+
+            // The flaw. It spares the callback that wrote, whose audit would notice it without a restart.
+            @Override
+            public <T> @Nullable T get(String cell, Class<T> type) {
+                return cell.equals("term-and-vote") && !isWritten ? null : super.get(cell, type);
             }
         };
     }
