@@ -5,6 +5,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.ReturnTimes;
 import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.raft.WitnessAdvanced;
 import java.util.List;
 
 /** Measures the number and size of snapshots, and how long a returning server takes to install one. */
@@ -19,6 +20,7 @@ public final class SnapshotMeasure implements Measure {
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
                 RaftEvent.EntriesApplied.class,
+                WitnessAdvanced.class,
                 RaftEvent.SnapshotTaken.class,
                 RaftEvent.SnapshotInstalled.class,
                 NodeLifecycle.Started.class);
@@ -29,6 +31,8 @@ public final class SnapshotMeasure implements Measure {
         returns.observe(timeNanos, node, event);
         if (event instanceof RaftEvent.EntriesApplied applied) {
             returns.applied(node, applied.appliedPosition());
+        } else if (event instanceof WitnessAdvanced advanced) {
+            returns.applied(node, advanced.appliedPosition());
         } else if (event instanceof RaftEvent.SnapshotTaken snapshot) {
             taken++;
             largestBytes = Math.max(largestBytes, snapshot.sizeBytes());
