@@ -285,6 +285,12 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return phases == null ? List.of() : phases.summary();
     }
 
+    /** Like {@link #phases}, but empty if only operations outside the measurement window passed through them. */
+    @Internal
+    public List<PhaseLatency> phasesInWindow() {
+        return phases != null && phases.isOfWindow() ? phases.summary() : List.of();
+    }
+
     /** Returns the latency over all clients. */
     public LatencySummary latency() {
         return total(Span.WHOLE_RUN).summary();

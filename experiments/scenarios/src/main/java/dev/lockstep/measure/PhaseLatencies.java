@@ -74,6 +74,11 @@ final class PhaseLatencies {
         return lastLongestNanos;
     }
 
+    /** Returns whether an operation of the measurement window has passed through the phases. */
+    boolean isOfWindow() {
+        return isOfWindow;
+    }
+
     /** Returns the breakdown so far, which is empty if no operation passed through the phases. */
     List<PhaseLatency> summary() {
         List<PhaseLatency> summary = new ArrayList<>();

@@ -41,6 +41,15 @@ class LatencyPhasesTest {
     }
 
     @Test
+    void writesBeforeAWindowOfReadsGiveItNoPhases() {
+        String writeThenRead =
+                "workload={script: [{at: 1s, client: 0, kind: PUT, value: v}, {at: 3s, client: 0, kind: GET}]}";
+
+        assertThat(phases(QUIET, 1, writeThenRead)).isNotEmpty();
+        assertThat(phases(QUIET, 1, writeThenRead, "window.from=2s")).isEmpty();
+    }
+
+    @Test
     void thePhasesOfPbftAreItsHops() {
         List<PhaseLatency> phases =
                 phases(QUIET.replace("raft", "pbft").replace("nodes: 3", "nodes: 4"), 1, "workload.openLoop.rate=300");

@@ -142,7 +142,6 @@ public final class ResultCollector {
         result.latencyByGroup = clients.latencyBy(scenario::groupOf);
         result.steadyLatency = clients.steadyLatency();
         result.latencyOverTime = clients.latencyOverTime();
-        result.phases = clients.phases();
         result.succeededPerSecond = clients.successesPerSecond(endNanos);
         result.operationsPerSecond = operationsPerSecond();
         long fromNanos = fromNanos();
@@ -153,6 +152,7 @@ public final class ResultCollector {
             fromNanos = Math.round(window.fromSeconds() * NANOS_PER_SECOND);
             untilNanos = Math.round(window.untilSeconds() * NANOS_PER_SECOND);
         }
+        result.phases = result.window == null || result.window.wholeRun() ? clients.phases() : clients.phasesInWindow();
         HeldThroughput sustained = HeldThroughput.of(result.succeededPerSecond, fromNanos, untilNanos);
         result.heldThroughput =
                 sustained != null ? sustained : HeldThroughput.of(result.succeededPerSecond, fromNanos(), untilNanos());
