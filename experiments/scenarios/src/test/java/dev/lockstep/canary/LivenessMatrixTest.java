@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Total and partial liveness defects against each check, alone and with each {@link Excuse} that applies to the check. */
@@ -198,6 +199,18 @@ class LivenessMatrixTest {
                             scenario(changes + "; options.raft={electionTimeoutMin: 1s, electionTimeoutMax: 2s}");
                     assertThat(Runner.run(scenario, 1).status()).isIn(FAILED, UNDECIDED);
                 }));
+    }
+
+    /** Every response takes over a second, and those of one sync arrive together. */
+    @Test
+    void starvedKeysDoNotPassBecauseTheOthersAreSlow() {
+        String slow = "disk.fsync=900ms; duration=12s; workload.openLoop.operations={readShare: 0, keys: {count: 10}};"
+                + " options.raft={electionTimeoutMin: 2s, electionTimeoutMax: 4s, initialState: {term: 1, leader: 0}}";
+
+        assertThat(Runner.run(scenario(slow), 1).status()).isEqualTo(PASSED);
+        assertThat(Runner.run(scenario(slow + "; options.victims=HALF_OF_THE_KEYS"), 1)
+                        .status())
+                .isIn(FAILED, UNDECIDED);
     }
 
     /** The runs mostly wait, so they run in parallel. */

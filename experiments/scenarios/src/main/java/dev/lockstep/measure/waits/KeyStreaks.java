@@ -55,6 +55,12 @@ final class KeyStreaks {
         /** The probability of this count at the failure rate of all keys. */
         private double chance = 1;
 
+        /**
+         * The probability that all successes miss these keys, given their fraction of the operations. Unlike
+         * {@link #chance}, it is small also if the other keys are served late and in bursts.
+         */
+        private double chanceOfNoSuccess = 1;
+
         private boolean hasSeveralKeys;
         private int operations;
         private long servedAtFirst;
@@ -77,7 +83,9 @@ final class KeyStreaks {
             lastKey = key;
             if (count >= Wait.MIN_FAILURES) {
                 double failures = (double) (unserved - unservedAtFirst);
-                chance = StrictMath.pow(failures / (failures + (double) (served - servedAtFirst)), count);
+                double successes = (double) (served - servedAtFirst);
+                chance = StrictMath.pow(failures / (failures + successes), count);
+                chanceOfNoSuccess = StrictMath.exp(-operations * successes / (failures + successes));
             }
         }
 
@@ -148,7 +156,8 @@ final class KeyStreaks {
         boolean exceedsLosses = unrecovered.isPrompt || unrecovered.operations > FAR_MORE * lossProbability * successes;
         boolean isUnexamined = unrecovered.count >= Math.max(minCount, earlierCount) && isOngoing && exceedsLosses;
         return Stream.concat(
-                Stream.concat(byKey.values().stream(), Stream.of(repeats)).filter(streak -> streak.chance < UNLIKELY),
+                Stream.concat(byKey.values().stream(), Stream.of(repeats))
+                        .filter(streak -> Math.min(streak.chance, streak.chanceOfNoSuccess) < UNLIKELY),
                 isUnexamined ? Stream.of(unrecovered) : Stream.empty());
     }
 
