@@ -131,6 +131,9 @@ public enum RuntimeFeature {
     /** The default rate falls gradually with the size of the cluster, and runs that are compared share the lowest. */
     GRADUAL_DEFAULT_LOAD(6),
 
+    /** If no operation of the measurement window has phases, a result has none, instead of those of other operations. */
+    ONLY_PHASES_OF_WINDOW(6),
+
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
     REVISED_DEFAULTS(6);
 

@@ -14,6 +14,7 @@ import dev.lockstep.measure.SlowOperation;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
@@ -152,7 +153,10 @@ public final class ResultCollector {
             fromNanos = Math.round(window.fromSeconds() * NANOS_PER_SECOND);
             untilNanos = Math.round(window.untilSeconds() * NANOS_PER_SECOND);
         }
-        result.phases = result.window == null || result.window.wholeRun() ? clients.phases() : clients.phasesInWindow();
+        boolean isOfWindow = result.window != null
+                && !result.window.wholeRun()
+                && RuntimeFeature.ONLY_PHASES_OF_WINDOW.isIn(scenario.effectiveRevision());
+        result.phases = isOfWindow ? clients.phasesInWindow() : clients.phases();
         HeldThroughput sustained = HeldThroughput.of(result.succeededPerSecond, fromNanos, untilNanos);
         result.heldThroughput =
                 sustained != null ? sustained : HeldThroughput.of(result.succeededPerSecond, fromNanos(), untilNanos());
