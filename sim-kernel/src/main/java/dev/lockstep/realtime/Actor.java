@@ -87,8 +87,11 @@ final class Actor implements Runnable {
         return hadRoom;
     }
 
-    void start(boolean restart) {
-        command(() -> doStart(restart));
+    void start(boolean restart, Runnable beforeStart) {
+        command(() -> {
+            beforeStart.run();
+            doStart(restart);
+        });
     }
 
     void crash(DiskFate fate) {

@@ -4,6 +4,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +17,9 @@ final class NodeHandle {
 
     private final int node;
     private final Actor actor;
-    /**
-     * The current incarnation (the number of earlier crashes), or {@link #DOWN}. Also read by the threads that deliver
-     * messages.
-     */
-    private volatile int liveIncarnation = DOWN;
+    /** The number of starts and crashes, which is odd while the node is up. Also read by the threads that deliver messages. */
+    private final AtomicInteger transitions = new AtomicInteger();
 
-    private int crashes;
     private int pauses;
     private final long[] workBefore = new long[CpuWork.values().length];
 
@@ -40,27 +37,36 @@ final class NodeHandle {
     }
 
     boolean isUp() {
-        return liveIncarnation != DOWN;
+        return liveIncarnation() != DOWN;
     }
 
     /** Returns whether the node is up and in the given incarnation. */
     boolean isCurrent(int incarnation) {
-        return liveIncarnation == incarnation;
+        return liveIncarnation() == incarnation;
     }
 
-    /** Starts the node if it is down. */
+    /** Returns the number of earlier crashes, or {@link #DOWN}. */
+    private int liveIncarnation() {
+        int count = transitions.get();
+        return count % 2 == 1 ? count / 2 : DOWN;
+    }
+
+    /**
+     * Starts the node if it is down. It must be marked as up after the command is queued, so that the command precedes all messages, and
+     * before the command runs, so that no reply to its first messages is dropped. Whichever thread comes first marks it.
+     */
     void start() {
         if (!isUp()) {
-            actor.start(crashes > 0);
-            // set after the start command is queued, so that the command precedes all messages
-            liveIncarnation = crashes;
+            int before = transitions.get();
+            Runnable markUp = () -> transitions.compareAndSet(before, before + 1);
+            actor.start(before > 0, markUp);
+            markUp.run();
         }
     }
 
     void crash(DiskFate fate) {
         if (isUp()) {
-            liveIncarnation = DOWN;
-            crashes++;
+            transitions.incrementAndGet();
             pauses = 0;
             actor.crash(fate);
         }
@@ -84,7 +90,7 @@ final class NodeHandle {
      */
     @Nullable
     DropReason deliver(int from, Message message, Runnable release) {
-        int current = liveIncarnation;
+        int current = liveIncarnation();
         if (current == DOWN) {
             release.run();
             return DropReason.RECEIVER_DOWN;
@@ -94,7 +100,7 @@ final class NodeHandle {
 
     /** Adds a message to the inbox regardless of its capacity, and returns whether the node is up. Thread-safe. */
     boolean receive(int from, Message message) {
-        int current = liveIncarnation;
+        int current = liveIncarnation();
         if (current != DOWN) {
             actor.post(new InboxItem.Envelope(from, message, current));
         }

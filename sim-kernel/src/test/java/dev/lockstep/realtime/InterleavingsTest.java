@@ -47,7 +47,7 @@ class InterleavingsTest {
                     // a direct executor: a producer that schedules a turn runs it immediately
                     Runnable::run,
                     new TurnMeter(false, TurnProbe.NONE));
-            actor.start(false);
+            actor.start(false, () -> {});
             inParallel(
                     () -> actor.post(new InboxItem.Envelope(1, Text.of("a"), 0)),
                     () -> actor.post(new InboxItem.Envelope(2, Text.of("b"), 0)));
