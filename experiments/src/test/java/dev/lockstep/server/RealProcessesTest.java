@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.ProcessMetric;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,8 +75,13 @@ final class RealProcessesTest {
         return prepare(assignments).execute(ProgressListener.NONE);
     }
 
-    private String file() throws IOException {
-        return Files.writeString(directory.resolve("toy.yaml"), toy()).toString();
+    @BeforeEach
+    void writeTheScenario() throws IOException {
+        Files.writeString(Path.of(file()), toy());
+    }
+
+    private String file() {
+        return directory.resolve("toy.yaml").toString();
     }
 
     private String log() {
@@ -98,13 +105,13 @@ final class RealProcessesTest {
             --storage=.                                   | must be a new or empty directory
             """)
     @Tag("ci")
-    void whatProcessesCannotDoIsRejectedByName(String option, String message) throws IOException {
+    void whatProcessesCannotDoIsRejectedByName(String option, String message) {
         assertThat(real(2, option)).contains(message);
     }
 
     @Test
     @Tag("ci")
-    void aCrashThatWipesTheDiskDoesNotBecomeAKill() throws IOException {
+    void aCrashThatWipesTheDiskDoesNotBecomeAKill() {
         assertThat(
                         real(
                                 2,
@@ -117,7 +124,7 @@ final class RealProcessesTest {
     @Test
     @Tag("slow")
     @Tag("full")
-    void theLiveHeapOfAServerIsProbedUnlessTheLeakCheckIsOff() throws IOException {
+    void theLiveHeapOfAServerIsProbedUnlessTheLeakCheckIsOff() {
         String threshold = "--threshold=process.max.live_heap_mib<500";
 
         assertThat(real(0, threshold, "--set=options.finalReads=4s")).containsPattern("live heap +[\\d.]+ MiB");
@@ -129,7 +136,7 @@ final class RealProcessesTest {
         assertThat(real(2, "--threshold=resources.lock_waits_per_second<1")).contains("--in-process");
     }
 
-    private String real(int exitCode, String... options) throws IOException {
+    private String real(int exitCode, String... options) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         String[] arguments = Stream.concat(Stream.of("real", file(), "--history=none"), Stream.of(options))
@@ -163,8 +170,17 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
-    void aLostWriteIsFoundInBothRuns() throws IOException {
-        assertThat(real(1, "--set=options.properties.bug=primary-drops", "--jvm-option=-XX:TieredStopAtLevel=1"))
+    void aLostWriteIsFoundInBothRuns() {
+        String output = LongerRuns.until(
+                text -> text.contains("into the run on real processes"),
+                Duration.ofMillis(1500),
+                duration -> real(
+                        1,
+                        "--duration=" + duration.toMillis() + "ms",
+                        "--set=options.properties.bug=primary-drops",
+                        "--jvm-option=-XX:TieredStopAtLevel=1"));
+
+        assertThat(output)
                 .containsPattern("violation of linearizability .* on real processes")
                 .containsPattern("violation of linearizability .* of virtual time")
                 .doesNotContain("cover different parts");
@@ -197,7 +213,7 @@ final class RealProcessesTest {
     @Test
     @Tag("slow")
     @Tag("full")
-    void theLogOfAFailedStartKeepsItsLines() throws IOException {
+    void theLogOfAFailedStartKeepsItsLines() {
         assertThat(real(2, "--jvm-option=-Xmx1k")).contains("it has logged:\n    WARN ");
     }
 

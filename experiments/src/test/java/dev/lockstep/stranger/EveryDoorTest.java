@@ -1,7 +1,6 @@
 package dev.lockstep.stranger;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
@@ -13,6 +12,7 @@ import dev.lockstep.property.PropertyRun;
 import dev.lockstep.property.Simulated;
 import dev.lockstep.property.Simulations;
 import dev.lockstep.property.ViolationError;
+import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +21,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -165,19 +166,21 @@ class EveryDoorTest {
     @Tag("ci")
     @Test
     void itRunsOnRealThreadsWhereABackupMayCrashAndJoinAgain() {
-        String[] crash = {"--set", "faults=[{crash: {node: 2, at: 200ms, restartAfter: 100ms}}]"};
-        Output real = real("30s", crash);
+        Output real = LongerRuns.until(
+                output -> output.exitCode != 0 || !output.out.contains("UNDECIDED"),
+                Duration.ofMillis(600),
+                duration -> real(duration, "1m", "{crash: {node: 2, at: 200ms, restartAfter: 100ms}}"));
         assertThat(real.exitCode).as(real.out).isZero();
-        assumeFalse(
-                real.out.contains("no operation succeeded") && real.out.contains("other processes were busy"),
-                real.out);
-        assertThat(real.out).contains("real threads for 600ms").contains("all checks held, on the record of ");
+        assertThat(real.out).contains("real threads for ").contains("all checks held, on the record of ");
     }
 
     @Tag("ci")
     @Test
     void realThreadsFindTheSplitToo() {
-        Output real = real("50ms", "--set", "faults=[{isolate: {node: 0, at: 200ms}}]");
+        Output real = LongerRuns.until(
+                output -> output.out.contains("into the run on real threads"),
+                Duration.ofMillis(600),
+                duration -> real(duration, "50ms", "{isolate: {node: 0, at: 200ms}}"));
         assertThat(real.exitCode).isEqualTo(1);
         assertThat(real.out).contains("violation of at-most-one-primary").contains("into the run on real threads");
     }
@@ -217,12 +220,16 @@ class EveryDoorTest {
     }
 
     /** With the long timeout, nothing depends on how fast this machine is; with the short one, somebody takes over. */
-    private Output real(String failoverTimeout, String... more) {
-        String settings = "--duration 600ms --warm-up 100ms --set workload.closedLoop.start=0s --set faults=[]"
-                + " --set options.retryTimeout=30s --set options.failoverTimeout=" + failoverTimeout;
-        Stream<String> arguments = Stream.concat(
-                Stream.of("real", scenario), Stream.concat(Stream.of(settings.split(" ")), Stream.of(more)));
-        return execute(arguments.toArray(String[]::new));
+    private Output real(Duration duration, String failoverTimeout, String fault) {
+        return execute(
+                "real",
+                scenario,
+                "--duration=" + duration.toMillis() + "ms",
+                "--warm-up=100ms",
+                "--set=workload.closedLoop.start=0s",
+                "--set=options.retryTimeout=1m",
+                "--set=options.failoverTimeout=" + failoverTimeout,
+                "--set=faults=[" + fault + "]");
     }
 
     private Output sweep(String... more) {

@@ -13,6 +13,7 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Metric;
+import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Processes;
@@ -207,12 +208,16 @@ final class ApplicationEventsTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aRealProcessReportsAFalseAssertion() {
-        RealResult result = RealRun.onProcesses(
-                        scenario("options.variables.mistake=asserts"),
-                        1,
-                        new Processes(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), null),
-                        Duration.ZERO)
-                .execute(ProgressListener.NONE);
+        Processes processes = new Processes(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), null);
+        RealResult result = LongerRuns.until(
+                run -> run.status() == CheckStatus.FAILED,
+                Duration.ofSeconds(1),
+                duration -> RealRun.onProcesses(
+                                scenario("options.variables.mistake=asserts", "duration=" + duration.toMillis() + "ms"),
+                                1,
+                                processes,
+                                Duration.ZERO)
+                        .execute(ProgressListener.NONE));
 
         assertThat(result.violations().get(0).detail()).contains("token-is-even token=3", "TokenRing.hold(");
     }

@@ -1,11 +1,14 @@
 package dev.lockstep.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.sampling.LongerRuns;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RealResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +43,7 @@ class RealCommandTest {
     private Path results;
 
     @Test
-    void realThreadsArePrintedBesideVirtualTime() throws IOException {
+    void realThreadsArePrintedBesideVirtualTime() {
         Output output = executeUntilServed();
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out).startsWith("seed 1   scenario echo-test   real threads for ");
@@ -231,7 +235,7 @@ class RealCommandTest {
 
     @Tag("full")
     @Test
-    void jsonOutputHasBothSides() throws IOException {
+    void jsonOutputHasBothSides() {
         JsonNode comparison = LockstepMapper.json().readTree(executeUntilServed("--json").out);
         assertThat(comparison.at("/real/operations/succeeded").asLong()).isPositive();
         assertThat(comparison.at("/real/resources/replicas")).hasSize(3);
@@ -240,14 +244,14 @@ class RealCommandTest {
     }
 
     @Test
-    void aViolationOnTheRecordIsFoundWhenTheRunIsOver() throws IOException {
+    void aViolationOnTheRecordIsFoundWhenTheRunIsOver() {
         Output output = executeUntilServed("--set", "options.breakAfter=5");
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out).contains("answer-limit", "into the run on real threads", "A CHECK FAILED");
     }
 
     @Test
-    void aNodeThatFailsIsAViolation() throws IOException {
+    void aNodeThatFailsIsAViolation() {
         Output output = executeUntilServed("--set", "options.throwAfter=3");
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
@@ -313,25 +317,22 @@ class RealCommandTest {
         return Thread.getAllStackTraces().keySet().stream().collect(Collectors.toSet());
     }
 
-    /**
-     * Returns the first of ever longer runs that found a violation or served enough operations. A busy machine may give a short run no
-     * CPU time. A run that did its work is never repeated, whatever its verdict.
-     */
-    private Output executeUntilServed(String... more) throws IOException {
-        for (String duration : List.of("400ms", "2s", "10s")) {
-            Path out = results.resolve(duration);
-            Output output = execute(Stream.concat(Stream.of(more), Stream.of("--duration=" + duration, "--out=" + out))
-                    .toArray(String[]::new));
-            assertThat(output.exitCode).as(output.err).isIn(0, 1);
-            JsonNode real = LockstepMapper.json()
-                    .readTree(Files.readString(out.resolve("run.json")))
-                    .path("real");
-            if (!real.path("violations").isEmpty()
-                    || real.at("/operations/succeeded").asLong() >= ENOUGH_OPERATIONS) {
-                return output;
-            }
-        }
-        throw new AssertionError("no run on real threads served " + ENOUGH_OPERATIONS + " operations");
+    private Output executeUntilServed(String... more) {
+        return LongerRuns.until(this::hasDoneItsWork, Duration.ofMillis(400), duration -> {
+            Stream<String> options = Stream.of("--duration=" + duration.toMillis() + "ms", "--out=" + results);
+            return execute(Stream.concat(Stream.of(more), options).toArray(String[]::new));
+        });
+    }
+
+    /** Returns whether the last run found a violation, or served enough operations and decided its checks. */
+    private boolean hasDoneItsWork(Output output) {
+        assertThat(output.exitCode).as(output.err).isIn(0, 1);
+        JsonNode real = LockstepMapper.json()
+                .readTree(contentOf(results.resolve("run.json").toFile(), StandardCharsets.UTF_8))
+                .path("real");
+        boolean isDecided = !real.path("checks").findValuesAsText("status").contains(CheckStatus.UNDECIDED.name());
+        return !real.path("violations").isEmpty()
+                || (isDecided && real.at("/operations/succeeded").asLong() >= ENOUGH_OPERATIONS);
     }
 
     private static Output execute(String... more) {

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.sampling.LongerRuns;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,15 +72,23 @@ class RealCryptographyTest {
                 options: %s
                 costs: {sign: %dms}
                 workload: {closedLoop: {start: 0s}}
-                duration: 600ms
                 """.formatted(protocol, options, SIGN_MILLIS));
         List<String> arguments = new ArrayList<>(List.of(command, file.toString(), "--warm-up=0s", "--history=none"));
         arguments.addAll(List.of("--out=" + directory.resolve("out"), "--report=" + directory.resolve("page.md")));
         arguments.addAll(List.of(more));
+        return LongerRuns.until(
+                text -> !protocol.equals("pbft") || text.contains("digests"),
+                Duration.ofMillis(600),
+                duration -> execute(arguments, duration));
+    }
+
+    private static String execute(List<String> arguments, Duration duration) {
+        Stream<String> all =
+                Stream.concat(arguments.stream(), Stream.of("--set=duration=" + duration.toMillis() + "ms"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(out, true, UTF_8);
 
-        assertThat(Lockstep.execute(arguments.toArray(String[]::new), stream, stream))
+        assertThat(Lockstep.execute(all.toArray(String[]::new), stream, stream))
                 .as(() -> out.toString(UTF_8))
                 .isZero();
         return out.toString(UTF_8);

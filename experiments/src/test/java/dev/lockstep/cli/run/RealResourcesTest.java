@@ -15,6 +15,7 @@ import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.report.RealReport;
+import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.HeapGrowth;
 import dev.lockstep.scenario.Prediction;
@@ -52,8 +53,12 @@ class RealResourcesTest {
     private static final String YAML =
             "{protocol: raft, nodes: 1, duration: 600ms, options: {electionTimeoutMin: 50ms, electionTimeoutMax: 100ms, heartbeatInterval: 10ms}, workload: {openLoop: {rate: 200, start: 200ms}}}";
     private static final Scenario SCENARIO = ScenarioTree.parse(YAML).bind();
-    private static final Supplier<RealResult> SHORT = Suppliers.memoize(
-            () -> new RealRun(SCENARIO, 1, Threads.perReplica(), Duration.ZERO).execute(ProgressListener.NONE));
+    private static final Supplier<RealResult> SHORT = Suppliers.memoize(() -> LongerRuns.until(
+            result -> result.operations().succeeded() > 0,
+            SCENARIO.duration(),
+            duration -> new RealRun(
+                            SCENARIO.toBuilder().duration(duration).build(), 1, Threads.perReplica(), Duration.ZERO)
+                    .execute(ProgressListener.NONE)));
 
     @TempDir
     private Path directory;
