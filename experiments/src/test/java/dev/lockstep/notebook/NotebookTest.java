@@ -30,8 +30,9 @@ class NotebookTest {
         });
     }
 
+    /** The worked study takes minutes, so only the build of the site executes it, and {@code .ci/site} checks its conclusions. */
     @Test
-    void everyNotebookIsExecutedByATestOfThisClass() throws IOException {
+    void everyNotebookIsExecutedByATest() throws IOException {
         assertThat(notebooks().map(Notebook::name))
                 .as("add a test that runs the new notebook, and then list it here")
                 .containsExactly(
@@ -56,19 +57,6 @@ class NotebookTest {
 
         assertThat(charts(outputs)).isEqualTo(1);
         assertThat(printed(outputs)).contains("leader crash", "gossip takes 2", "raft takes 4", "pbft takes 5");
-    }
-
-    @Test
-    void theWorkedStudyReachesItsConclusions() {
-        assertThat(printed(NotebookShell.run(Notebook.named("cost-of-agreement.ipynb"))))
-                .containsSubsequence(
-                        "Capacity:",
-                        "gossip 0.9, 0.9, 0.9.",
-                        "Failover:",
-                        "Convergence of gossip:",
-                        "reads are stale",
-                        "JVM cost:")
-                .doesNotContain("FAILED");
     }
 
     @Test
