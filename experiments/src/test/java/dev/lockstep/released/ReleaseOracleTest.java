@@ -55,6 +55,13 @@ class ReleaseOracleTest {
     private static final String REVISION = "runtimeRevision";
     private static final int RECORDED_RUNS = 40;
 
+    /** The metrics that a result has outside its measures. */
+    private static final Map<String, String> METRICS_OF_FIELDS = Map.of(
+            "/faultImpacts/recoverySeconds", "recoveryMaxSeconds",
+            "/degradation", "throughputDegradationShare",
+            "/degradation/throughputShare", "throughputDegradationShare",
+            "/degradation/latencyShare", "latencyDegradationShare");
+
     private final String commit;
     private final int firstRevision;
     private final int latestRevision;
@@ -298,9 +305,7 @@ class ReleaseOracleTest {
 
     /** Returns whether a field is a metric that still exists, but that is absent from some runs, which a correction may change. */
     private static boolean mayHaveNoValue(String path) {
-        String name = path.equals("/faultImpacts/recoverySeconds")
-                ? "recoveryMaxSeconds"
-                : path.replaceFirst(".*/measures/([^/]*).*", "$1");
+        String name = METRICS_OF_FIELDS.getOrDefault(path, path.replaceFirst(".*/measures/([^/]*).*", "$1"));
         Metric metric = MetricRegistry.describe(name);
         return metric.direction() != Metric.Direction.UNKNOWN
                 && !metric.absence().isEmpty();
