@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,11 +19,20 @@ final class Program implements AutoCloseable {
     private static final Path LOOP = Path.of("src/test/java/dev/lockstep/released/CommandLoop.java");
     private static final Path JVM_CONFIG = Path.of("../.mvn/jvm.config");
 
-    private static final int HUNG_MINUTES = 5;
-
-    private final Process process;
+    private final ProcessBuilder builder;
+    private final Duration limit;
     private final Path out;
     private final Path err;
+    private Process process;
+
+    /** A command has exceeded the time limit. The next one gets a new JVM. */
+    static final class TooSlowException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        TooSlowException(String message) {
+            super(message);
+        }
+    }
 
     record Outcome(int exitCode, String out, String err) {
         /** Returns whether the command accepted its input and reached a verdict. */
@@ -35,7 +45,8 @@ final class Program implements AutoCloseable {
         }
     }
 
-    Program(String classPath, Path directory) throws IOException {
+    Program(String classPath, Path directory, Duration limit) throws IOException {
+        this.limit = limit;
         out = Files.createTempFile(directory, "out", ".txt");
         err = Files.createTempFile(directory, "err", ".txt");
         List<String> command = new ArrayList<>(List.of(
@@ -49,7 +60,7 @@ final class Program implements AutoCloseable {
                 .filter(option -> option.matches("-XX:.*(Tier4|Inline|Loop).*"))
                 .forEach(command::add);
         command.addAll(List.of("-cp", classPath, LOOP.toAbsolutePath().toString(), out.toString(), err.toString()));
-        ProcessBuilder builder = new ProcessBuilder(command)
+        builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("LOCKSTEP_HISTORY", "none");
@@ -61,12 +72,16 @@ final class Program implements AutoCloseable {
         Writer commands = process.outputWriter(UTF_8);
         commands.write(command + "\n");
         commands.flush();
-        CompletableFuture<Void> timeout = CompletableFuture.runAsync(
-                process::destroyForcibly, CompletableFuture.delayedExecutor(HUNG_MINUTES, TimeUnit.MINUTES));
+        CompletableFuture<Void> timeout = new CompletableFuture<>();
+        var unused = timeout.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(process.toHandle()::destroyForcibly);
         String exitCode = process.inputReader(UTF_8).readLine();
-        timeout.cancel(false);
-        if (exitCode == null) {
-            throw new IOException("the JVM ended or hung during: " + command + "\n" + Files.readString(err));
+        if (!timeout.cancel(false)) {
+            close();
+            process = builder.start();
+            throw new TooSlowException("no result in " + limit.toMinutes() + " minutes: " + command);
+        } else if (exitCode == null) {
+            throw new IOException("the JVM ended during: " + command + "\n" + Files.readString(err));
         }
         return new Outcome(Integer.parseInt(exitCode), Files.readString(out), Files.readString(err));
     }

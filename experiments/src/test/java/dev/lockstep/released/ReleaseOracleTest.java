@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,13 +84,13 @@ class ReleaseOracleTest {
     static void startCurrent() throws IOException {
         // the values of lease renewals contain a space
         Project.compileServer(directory, source -> source.replace("split(\" \", -1)", "split(\" \", 3)"));
-        current = new Program(System.getProperty("java.class.path"), directory);
+        current = new Program(System.getProperty("java.class.path"), directory, Duration.ofMinutes(5));
     }
 
     @BeforeParameterizedClassInvocation
     static void startRelease(String commit) throws IOException {
         Path classPath = Path.of(System.getProperty("releases"), commit, "target/lockstep/class-path");
-        release = new Program(Files.readString(classPath).strip(), directory);
+        release = new Program(Files.readString(classPath).strip(), directory, Duration.ofMinutes(2));
     }
 
     /** The tests share the working directory of the JVMs, and none may resume or replay the files of another. */
@@ -241,7 +242,7 @@ class ReleaseOracleTest {
                         .as("scenarios generated for %d comparisons", agreements.size())
                         .isLessThan(10L * wanted);
                 ObjectNode scenario = SparseScenarios.generate(seed);
-                Optional<Check> check = comparison.runRelease(scenario, seed);
+                Optional<Check> check = runRelease(comparison, scenario, seed);
                 if (check.isPresent()) {
                     String label = commit + " seed " + seed + " " + scenario;
                     agreements.put(seed, checker.submit(() -> passes(check.get(), label)));
@@ -260,6 +261,16 @@ class ReleaseOracleTest {
         assertThat(differences)
                 .as("the seeds, among %d, that differ from %s as printed above", wanted, commit)
                 .isEmpty();
+    }
+
+    /** A release cannot be corrected, so a scenario that it does not finish gives way to the next. */
+    private Optional<Check> runRelease(Comparison comparison, ObjectNode scenario, long seed) throws IOException {
+        try {
+            return comparison.runRelease(scenario, seed);
+        } catch (Program.TooSlowException tooSlow) {
+            System.out.println("seed " + seed + " is not compared, because " + commit + " has " + tooSlow.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static boolean passes(Check check, String label) throws IOException {
