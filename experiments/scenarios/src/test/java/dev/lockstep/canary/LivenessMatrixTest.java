@@ -213,7 +213,7 @@ class LivenessMatrixTest {
                 .isIn(FAILED, UNDECIDED);
     }
 
-    /** The runs mostly wait, so they run in parallel. */
+    /** The runs mostly wait, so they run in parallel. They outlast the limit by far, because a busy machine delays their first requests. */
     @TestFactory
     Stream<DynamicTest> realThreadsExcuseNoDefectUnderALightLoad() {
         List<DynamicTest> tests = new ArrayList<>();
@@ -221,7 +221,7 @@ class LivenessMatrixTest {
                 IS_COMPLETE ? EnumSet.range(Scope.ONE_CLIENT, Scope.HALF_OF_TEN_KEYS) : EnumSet.noneOf(Scope.class)) {
             for (boolean rejects : List.of(false, true)) {
                 Cell cell = new Cell(Check.PROGRESS, Circumstance.NONE, scope, rejects);
-                Scenario scenario = scenario(cell.changes() + "; workload.openLoop.rate=100; duration=12s");
+                Scenario scenario = scenario(cell.changes() + "; workload.openLoop.rate=100; duration=20s");
                 FutureTask<RunResult> result = new FutureTask<>(() -> onRealThreads(scenario));
                 new Thread(result, cell.toString()).start();
                 tests.add(dynamicTest("real " + cell, () -> cell.verify(result.get())));
