@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** The rule {@code key-starved}, for one group. Only operations that are owed progress can fail it, but any can leave it undecided. */
 final class KeyStarvation {
 
+    private static final int MIN_OPEN_FAILURES = 2;
+
     private final ProgressLimits limits;
     private final StablePeriod period;
     private final Map<OperationKind, KeyStreaks> ofRun = new EnumMap<>(OperationKind.class);
@@ -81,7 +83,8 @@ final class KeyStarvation {
 
     /** Returns the oldest streak that has not ended and may be a starvation. */
     Optional<Streak> suspicion(long endNanos) {
-        return suspicious(Wait.MIN_FAILURES)
+        boolean isUnconfirmable = !ofRun.isEmpty() && limits.isShortRealRun();
+        return suspicious(isUnconfirmable ? MIN_OPEN_FAILURES : Wait.MIN_FAILURES)
                 .filter(streak -> streak.nanos()
                         > Math.min(endNanos / 2, limits.suspicious().toNanos()))
                 .min(Comparator.comparingLong(streak -> streak.firstNanos));
@@ -89,7 +92,7 @@ final class KeyStarvation {
 
     /** Returns the streaks that a longer run could turn into a starvation, however short they are. */
     Stream<Streak> open() {
-        return overdue.isEmpty() ? suspicious(2) : Stream.empty();
+        return overdue.isEmpty() ? suspicious(MIN_OPEN_FAILURES) : Stream.empty();
     }
 
     private Stream<Streak> suspicious(int minCount) {

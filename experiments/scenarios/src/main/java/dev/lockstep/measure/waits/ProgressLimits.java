@@ -29,6 +29,9 @@ public interface ProgressLimits {
         return Math.min(1, (double) suspicious().toNanos() / 2 / (double) Math.max(1, intervalNanos));
     }
 
+    /** Returns whether the run is in real time and shorter than the limit, so that nothing can confirm a starvation. */
+    boolean isShortRealRun();
+
     /** Returns the latency up to which a failure is an error response rather than a timeout. */
     Duration promptFailure();
 

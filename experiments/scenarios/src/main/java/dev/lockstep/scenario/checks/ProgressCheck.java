@@ -166,6 +166,12 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     @Override
+    public boolean isShortRealRun() {
+        boolean isRealTime = !run.suspicions().isRepeatable() && !run.isStepped();
+        return isRealTime && scenario.duration().compareTo(limit()) < 0;
+    }
+
+    @Override
     public Duration promptFailure() {
         return timeouts.get().promptFailure;
     }
