@@ -777,6 +777,22 @@
         </plugins>
       </build>
     </profile>
+    <!-- Only for .ci/run, which resolves the class path of the compiler plugins of the profile ci. -->
+    <profile>
+      <id>compiler-plugins</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${error-prone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Test JVMs of all modules append to target/coverage/jacoco.exec, until mvn clean. .ci/coverage reports on that file. -->
     <profile>
       <id>coverage</id>
