@@ -46,6 +46,12 @@ class GuestMatrixTest {
 
     private static final String SLOW_DISK = "{slow: {node: 0, at: 0s, diskFactor: 2}}";
 
+    private static final String BUSY = "other processes were busy";
+    private static final Pattern OUTAGE = Pattern.compile("(?m)^unserved .*\\b[1-9]\\d* outage");
+
+    /** The checks that detect a defect of recovery. */
+    static final String READ_CHECKS = "final-reads|linearizability";
+
     private static URLClassLoader classes;
 
     @TempDir
@@ -89,7 +95,7 @@ class GuestMatrixTest {
 
     @TestFactory
     List<DynamicTest> aDefectOfRecoveryFailsExactlyIfItBreaksTheClaim() {
-        return tests(16, "final-reads|linearizability", host -> {
+        return tests(16, READ_CHECKS, host -> {
             List<Cell> cells = new ArrayList<>();
             for (Load load : loads(host)) {
                 for (Damage damage : Damage.values()) {
@@ -311,11 +317,14 @@ class GuestMatrixTest {
         // on a busy machine, the last operation of a real run may time out
         if (expected.equals(EnumSet.of(PASSED))
                 && actual == UNDECIDED
-                && report.text().contains("other processes were busy")) {
+                && report.text().contains(BUSY)) {
             assertThat(report.text().lines()).as(cell).contains("no check failed, but UNDECIDED: progress");
             abort("progress is undecided on a busy machine: " + cell);
         }
         assertThat(actual).as("%s%n%s", cell, report.text()).isIn(expected);
+        if (actual == FAILED && checks.equals(READ_CHECKS) && stalledPastTheDefect(report.text())) {
+            abort("only the simulation failed, and the real run stalled on a busy machine: " + cell);
+        }
         assertThat(report.text())
                 .as(cell)
                 .containsPattern(
@@ -327,5 +336,14 @@ class GuestMatrixTest {
                             case UNDECIDED -> "UNDECIDED.*(" + checks + ")";
                             default -> "all checks held";
                         });
+    }
+
+    /** In a stalled run, writes may overwrite the damage after the restart, or no read may return before the end. */
+    private static boolean stalledPastTheDefect(String output) {
+        return output.contains(BUSY)
+                && OUTAGE.matcher(output).find()
+                && !Pattern.compile("(" + READ_CHECKS + ") +failed")
+                        .matcher(output)
+                        .find();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.canary;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.scenario.CheckStatus;
@@ -34,8 +35,28 @@ class SkippedCellsTest {
     }
 
     @Test
+    void aMissedDefectIsSkippedOnlyAfterAnOutageOnABusyMachine() {
+        String busy = "other processes were busy\n";
+        String outage = "unserved     a client for up to 3.868 s; down 3.868 s in 1 outage, longest 3.868 s\n";
+        String missed = "linearizability  passed";
+
+        assertThatThrownBy(() -> assertDefectFound(true, busy + outage + missed))
+                .isInstanceOf(TestAbortedException.class);
+        assertThatThrownBy(() -> assertDefectFound(true, busy + missed)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> assertDefectFound(true, outage + missed)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> assertDefectFound(false, busy + outage + missed))
+                .isInstanceOf(AssertionError.class);
+        assertThatNoException().isThrownBy(() -> assertDefectFound(true, busy + outage + "linearizability  failed"));
+    }
+
+    @Test
     void aCellWithoutAVerdictIsSkipped() {
         assertThatThrownBy(JavaCalls.NO_CAPSULE::assertNoAlarm).isInstanceOf(TestAbortedException.class);
+    }
+
+    private static void assertDefectFound(boolean commandFailed, String output) {
+        GuestMatrixTest.assertVerdict(
+                EnumSet.of(CheckStatus.FAILED), GuestMatrixTest.READ_CHECKS, "cell", new Report(commandFailed, output));
     }
 
     /** Returns cells that should pass, and have these outputs. */
