@@ -47,7 +47,10 @@ class GuestMatrixTest {
     private static final String SLOW_DISK = "{slow: {node: 0, at: 0s, diskFactor: 2}}";
 
     private static final String BUSY = "other processes were busy";
-    private static final Pattern OUTAGE = Pattern.compile("(?m)^unserved .*\\b[1-9]\\d* outage");
+    private static final Pattern LONGEST_DELAY = Pattern.compile("scheduling delay .* max ([\\d.]+) ms");
+
+    /** The time between the last write and the kill. */
+    private static final int MARGIN_MILLIS = 500;
 
     /** The checks that detect a defect of recovery. */
     static final String READ_CHECKS = "final-reads|linearizability";
@@ -340,8 +343,10 @@ class GuestMatrixTest {
 
     /** In a stalled run, writes may overwrite the damage after the restart, or no read may return before the end. */
     private static boolean stalledPastTheDefect(String output) {
+        Matcher delay = LONGEST_DELAY.matcher(output);
         return output.contains(BUSY)
-                && OUTAGE.matcher(output).find()
+                && delay.find()
+                && Double.parseDouble(delay.group(1)) > MARGIN_MILLIS
                 && !Pattern.compile("(" + READ_CHECKS + ") +failed")
                         .matcher(output)
                         .find();

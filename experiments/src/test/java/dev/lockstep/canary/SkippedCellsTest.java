@@ -35,18 +35,19 @@ class SkippedCellsTest {
     }
 
     @Test
-    void aMissedDefectIsSkippedOnlyAfterAnOutageOnABusyMachine() {
+    void aMissedDefectIsSkippedOnlyAfterAStallOnABusyMachine() {
         String busy = "other processes were busy\n";
-        String outage = "unserved     a client for up to 3.868 s; down 3.868 s in 1 outage, longest 3.868 s\n";
+        String stall = "deliveries   138; scheduling delay p50 0.54 ms, p99 192.94 ms, max 720.31 ms\n";
         String missed = "linearizability  passed";
 
-        assertThatThrownBy(() -> assertDefectFound(true, busy + outage + missed))
+        assertThatThrownBy(() -> assertDefectFound(true, busy + stall + missed))
                 .isInstanceOf(TestAbortedException.class);
-        assertThatThrownBy(() -> assertDefectFound(true, busy + missed)).isInstanceOf(AssertionError.class);
-        assertThatThrownBy(() -> assertDefectFound(true, outage + missed)).isInstanceOf(AssertionError.class);
-        assertThatThrownBy(() -> assertDefectFound(false, busy + outage + missed))
+        assertThatThrownBy(() -> assertDefectFound(true, busy + stall.replace("720", "420") + missed))
                 .isInstanceOf(AssertionError.class);
-        assertThatNoException().isThrownBy(() -> assertDefectFound(true, busy + outage + "linearizability  failed"));
+        assertThatThrownBy(() -> assertDefectFound(true, stall + missed)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> assertDefectFound(false, busy + stall + missed))
+                .isInstanceOf(AssertionError.class);
+        assertThatNoException().isThrownBy(() -> assertDefectFound(true, busy + stall + "linearizability  failed"));
     }
 
     @Test
