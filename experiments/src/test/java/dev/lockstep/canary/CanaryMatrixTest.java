@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,10 +30,10 @@ class CanaryMatrixTest {
 
     @AfterAll
     static void deleteCapsules() throws IOException {
-        Matrix.deleteCapsules();
+        Matrix.deleteCapsules("canary");
     }
 
-    @TestFactory
+    @Matrix.Factory
     List<DynamicTest> aDefectFailsWithDefaultChecks() {
         Matrix matrix = new Matrix();
         for (EntryPoint entry : EntryPoint.values()) {

@@ -70,6 +70,11 @@ enum EntryPoint {
         return covered;
     }
 
+    /** Whether it belongs to the command line, and not to the Java API. */
+    boolean isCommand() {
+        return compareTo(JAVA_RUNNER) < 0 || this == WHOLE_SERVER;
+    }
+
     /** Whether a run takes its duration in wall-clock time. */
     boolean isRealTime() {
         return this == REAL || this == PREDICT || this == JAVA_REAL_RUN || this == JAVA_ON_THREADS;

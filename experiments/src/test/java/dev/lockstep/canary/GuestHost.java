@@ -92,7 +92,7 @@ enum GuestHost {
                                 settings,
                                 renamed(LogServer.Client.class.getName()))
                 : "protocol: log-library\noptions: {settings: '%s'}\n".formatted(settings);
-        Path file = Files.writeString(directory.resolve("canary.yaml"), "name: canary\n" + system + fields);
+        Path file = Files.writeString(directory.resolve("canary.yaml"), "name: log-store\n" + system + fields);
         List<String> words = new ArrayList<>(List.of(isRealTime() ? "real" : "run", file.toString()));
         if (this == LIBRARY_WATCHED) {
             words.addAll(List.of("--with", classes.toString()));

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,10 +92,10 @@ class GuestMatrixTest {
     @AfterAll
     static void cleanUp() throws IOException {
         classes.close();
-        Matrix.deleteCapsules();
+        Matrix.deleteCapsules("log-store");
     }
 
-    @TestFactory
+    @Matrix.Factory
     List<DynamicTest> aDefectOfRecoveryFailsExactlyIfItBreaksTheClaim() {
         return tests(16, READ_CHECKS, host -> {
             List<Cell> cells = new ArrayList<>();
@@ -111,7 +110,7 @@ class GuestMatrixTest {
         });
     }
 
-    @TestFactory
+    @Matrix.Factory
     List<DynamicTest> aCorrectRecoveryPasses() {
         return tests(
                 4,
@@ -121,7 +120,7 @@ class GuestMatrixTest {
                         .toList());
     }
 
-    @TestFactory
+    @Matrix.Factory
     List<DynamicTest> writesThatKeepFailingFailEvenAShortRun() {
         return tests(8, "progress", host -> {
             List<Cell> cells = new ArrayList<>();
@@ -141,7 +140,7 @@ class GuestMatrixTest {
         String fields =
                 cluster(GuestHost.SERVER, 1) + "duration: 15s\nworkload: {openLoop: {rate: 10, " + period + "}}";
         Report run = GuestHost.SERVER.test(classes, directory, Victims.EVERY_WRITE + " " + Failure.THROWS, fields);
-        Matcher capsule = Pattern.compile("capsule-canary[\\w.-]+").matcher(run.text());
+        Matcher capsule = Pattern.compile("capsule-log-store[\\w.-]+").matcher(run.text());
         assertThat(capsule.find()).as(run.text()).isTrue();
 
         Report replay = Commands.lockstep("replay", capsule.group());
@@ -151,7 +150,7 @@ class GuestMatrixTest {
     }
 
     /** The only key belongs to group 0. Nothing is owed after the faults, but the other group has not passed. */
-    @TestFactory
+    @Matrix.Factory
     List<DynamicTest> aDeadGroupWithoutOperationsDoesNotPass() {
         return tests(2, "progress", host -> {
             String fields = """

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +18,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.TestAbortedException;
 
@@ -26,10 +32,37 @@ final class Matrix {
     /** More cells at once would starve each other of CPU time, which fails their checks. */
     private static final int REAL_TIME_CELLS = 12;
 
+    /** A method that returns {@link #tests}. {@code .ci/run real-canary} selects these by their tag. */
+    @Target(ElementType.METHOD)
+    @Retention(RetentionPolicy.RUNTIME)
+    @Tag("matrix")
+    @TestFactory
+    @interface Factory {}
+
+    /** The values of {@code -Dcanary.cells}. Cells in real time need the machine to themselves, so CI runs them separately. */
+    enum Selection {
+        ALL,
+        SIMULATED,
+        REAL_TIME;
+
+        boolean includes(boolean isRealTime) {
+            return this == ALL || isRealTime == (this == REAL_TIME);
+        }
+    }
+
+    private final Selection selection;
     private final Semaphore permits = new Semaphore(REAL_TIME_CELLS);
-    private final Cells simulated = new Cells("cells that run alone");
+    private final Cells alone = new Cells("cells that run alone");
     private final Cells inRealTime = new Cells("cells in real time");
     private final List<Thread> unstarted = new ArrayList<>();
+
+    Matrix() {
+        this(Selection.valueOf(System.getProperty("canary.cells", "ALL")));
+    }
+
+    Matrix(Selection selection) {
+        this.selection = selection;
+    }
 
     /** Whether a cell is among one in {@code stride} of its column. Neighbouring columns get different rows. */
     static boolean isSampled(EntryPoint entry, Enum<?> row, int stride) {
@@ -37,13 +70,21 @@ final class Matrix {
     }
 
     void add(EntryPoint entry, String row, Callable<Report> cell, Consumer<Report> assertion) {
-        add(entry + ", " + row, entry.isRealTime() && !entry.runsAlone() ? 1 : 0, cell, assertion);
+        if (selection.includes(entry.isRealTime())) {
+            schedule(entry + ", " + row, entry.isRealTime() && !entry.runsAlone() ? 1 : 0, cell, assertion);
+        }
     }
 
-    /** Adds a cell that counts as {@code weight} cells in real time; 0 if it runs alone, as simulated cells do. */
+    /** Adds a cell that counts as {@code weight} cells in real time; 0 if it is simulated. */
     void add(String name, int weight, Callable<Report> cell, Consumer<Report> assertion) {
+        if (selection.includes(weight > 0)) {
+            schedule(name, weight, cell, assertion);
+        }
+    }
+
+    private void schedule(String name, int weight, Callable<Report> cell, Consumer<Report> assertion) {
         if (weight == 0) {
-            simulated.add(name, () -> assertion.accept(cell.call()));
+            alone.add(name, () -> assertion.accept(cell.call()));
             return;
         }
         FutureTask<Report> report = new FutureTask<>(() -> {
@@ -62,13 +103,13 @@ final class Matrix {
         });
     }
 
-    /** Adds a cell that cannot be judged. */
+    /** Adds a simulated cell that cannot be judged. */
     void skip(String name, String reason) {
-        simulated.add(name, () -> abort(reason));
+        add(name, 0, () -> abort(reason), report -> {});
     }
 
     List<DynamicTest> tests() {
-        List<DynamicTest> all = new ArrayList<>(simulated.tests);
+        List<DynamicTest> all = new ArrayList<>(alone.tests);
         all.addAll(inRealTime.tests);
         return all;
     }
@@ -97,9 +138,9 @@ final class Matrix {
         }
     }
 
-    /** Entry points without an output directory write capsules to the working directory. */
-    static void deleteCapsules() throws IOException {
-        try (DirectoryStream<Path> capsules = Files.newDirectoryStream(Path.of(""), "capsule-canary*")) {
+    /** Entry points without an output directory write capsules to the working directory, which all test JVMs share. */
+    static void deleteCapsules(String scenario) throws IOException {
+        try (DirectoryStream<Path> capsules = Files.newDirectoryStream(Path.of(""), "capsule-" + scenario + "*")) {
             for (Path capsule : capsules) {
                 Files.delete(capsule);
             }

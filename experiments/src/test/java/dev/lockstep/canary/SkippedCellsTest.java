@@ -1,5 +1,6 @@
 package dev.lockstep.canary;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +56,25 @@ class SkippedCellsTest {
         assertThatThrownBy(JavaCalls.NO_CAPSULE::assertNoAlarm).isInstanceOf(TestAbortedException.class);
     }
 
+    @Test
+    void eachCellIsEitherSimulatedOrInRealTime() {
+        assertThat(selected(Matrix.Selection.SIMULATED)).containsExactly("RUN, row", "guest", "skipped");
+        assertThat(selected(Matrix.Selection.REAL_TIME))
+                .containsExactly("JAVA_ON_THREADS, row", "REAL, row", "processes");
+        assertThat(selected(Matrix.Selection.ALL)).hasSize(6);
+    }
+
+    private static List<String> selected(Matrix.Selection selection) {
+        Matrix matrix = new Matrix(selection);
+        for (EntryPoint entry : List.of(EntryPoint.RUN, EntryPoint.REAL, EntryPoint.JAVA_ON_THREADS)) {
+            matrix.add(entry, "row", () -> JavaCalls.NO_CAPSULE, Report::assertNoAlarm);
+        }
+        matrix.add("guest", 0, () -> JavaCalls.NO_CAPSULE, Report::assertNoAlarm);
+        matrix.add("processes", 2, () -> JavaCalls.NO_CAPSULE, Report::assertNoAlarm);
+        matrix.skip("skipped", "reason");
+        return matrix.tests().stream().map(DynamicTest::getDisplayName).toList();
+    }
+
     private static void assertDefectFound(boolean commandFailed, String output) {
         GuestMatrixTest.assertVerdict(
                 EnumSet.of(CheckStatus.FAILED), GuestMatrixTest.READ_CHECKS, "cell", new Report(commandFailed, output));
@@ -62,7 +82,7 @@ class SkippedCellsTest {
 
     /** Returns cells that should pass, and have these outputs. */
     private static List<DynamicTest> inRealTime(String... outputs) {
-        Matrix matrix = new Matrix();
+        Matrix matrix = new Matrix(Matrix.Selection.ALL);
         for (String output : outputs) {
             matrix.add(
                     "cell",
