@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** {@code .ci/program} builds projects against the real zip, with Maven and Gradle. */
+/** {@code .ci/program} builds a project against the real zip with Maven, and {@code .ci/examples} with Gradle. */
 class BundledRepositoryTest {
 
     private static final String VERSION = "0.1.0-snapshot-1a2b3c";
