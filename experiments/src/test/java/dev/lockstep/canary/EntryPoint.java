@@ -80,6 +80,11 @@ enum EntryPoint {
         return this == REAL || this == PREDICT || this == JAVA_REAL_RUN || this == JAVA_ON_THREADS;
     }
 
+    /** Calibration also uses real threads, but chooses the duration of its runs. */
+    boolean usesRealThreads() {
+        return isRealTime() || this == CALIBRATE;
+    }
+
     /** Whether a run keeps all other real-time runs of the JVM waiting. */
     boolean runsAlone() {
         return this == JAVA_ON_THREADS;

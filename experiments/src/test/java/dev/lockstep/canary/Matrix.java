@@ -70,7 +70,7 @@ final class Matrix {
     }
 
     void add(EntryPoint entry, String row, Callable<Report> cell, Consumer<Report> assertion) {
-        if (selection.includes(entry.isRealTime())) {
+        if (selection.includes(entry.usesRealThreads())) {
             schedule(entry + ", " + row, entry.isRealTime() && !entry.runsAlone() ? 1 : 0, cell, assertion);
         }
     }

@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.scenario.CheckStatus;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
 
 class SkippedCellsTest {
@@ -60,13 +64,28 @@ class SkippedCellsTest {
     void eachCellIsEitherSimulatedOrInRealTime() {
         assertThat(selected(Matrix.Selection.SIMULATED)).containsExactly("RUN, row", "guest", "skipped");
         assertThat(selected(Matrix.Selection.REAL_TIME))
-                .containsExactly("JAVA_ON_THREADS, row", "REAL, row", "processes");
-        assertThat(selected(Matrix.Selection.ALL)).hasSize(6);
+                .containsExactly("CALIBRATE, row", "JAVA_ON_THREADS, row", "REAL, row", "processes");
+        assertThat(selected(Matrix.Selection.ALL)).hasSize(7);
+    }
+
+    /** No part of CI would run the real-time cells of another factory. */
+    @Test
+    void everyFactoryOfTheCanaryIsAMatrixFactory() {
+        List<Class<?>> classes = ReflectionSupport.findAllClassesInPackage(
+                Matrix.class.getPackageName(),
+                type -> Stream.of(type.getAnnotationsByType(Tag.class))
+                        .anyMatch(tag -> tag.value().equals("canary")),
+                name -> name.endsWith("Test"));
+
+        assertThat(classes).contains(GuestMatrixTest.class);
+        assertThat(classes.stream().flatMap(type -> Stream.of(type.getDeclaredMethods())))
+                .noneMatch(method -> method.isAnnotationPresent(TestFactory.class));
     }
 
     private static List<String> selected(Matrix.Selection selection) {
         Matrix matrix = new Matrix(selection);
-        for (EntryPoint entry : List.of(EntryPoint.RUN, EntryPoint.REAL, EntryPoint.JAVA_ON_THREADS)) {
+        for (EntryPoint entry :
+                List.of(EntryPoint.RUN, EntryPoint.REAL, EntryPoint.CALIBRATE, EntryPoint.JAVA_ON_THREADS)) {
             matrix.add(entry, "row", () -> JavaCalls.NO_CAPSULE, Report::assertNoAlarm);
         }
         matrix.add("guest", 0, () -> JavaCalls.NO_CAPSULE, Report::assertNoAlarm);
