@@ -135,7 +135,20 @@ public enum RuntimeFeature {
     ONLY_PHASES_OF_WINDOW(6),
 
     /** The revision of a scenario also selects its defaults and its preset. Earlier releases always applied their own. */
-    REVISED_DEFAULTS(6);
+    REVISED_DEFAULTS(6),
+
+    /** The built-in clients choose their server by one rule, and learn when its process has exited. */
+    SHARED_FAILOVER(7),
+    /** A PBFT client whose designated replier is silent requests the result from the others within a few round trips. */
+    PROMPT_FULL_REPLIES(7),
+    /** A restarted PBFT replica catches up without leaving its view. */
+    CATCH_UP_AFTER_RESTART(7),
+    /** Raft takes snapshots in the background by default. */
+    BACKGROUND_SNAPSHOTS(7),
+    /** A node of {@code broadcast} repeats its join request until it gets a response. */
+    REPEATED_JOINS(7),
+    /** A load without a {@code start} waits until the cluster has served a request. */
+    LOAD_AWAITS_CLUSTER(7);
 
     private final int firstRevision;
 
