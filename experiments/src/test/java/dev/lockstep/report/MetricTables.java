@@ -81,6 +81,7 @@ final class MetricTables {
     private static String familyDefinition(Metric metric) {
         return metric.definition()
                 .replaceFirst("^Like \\S+ for the whole run", "The metric without the prefix, for the whole run")
+                .replaceFirst("^Like \\S+ for (reads|writes) only", "The statistic of latency for $1 only")
                 .replaceFirst("the phase \".*\"", "the named phase")
                 .replaceFirst("^Availability of \\S+ requests", "Availability of the named kind of request")
                 .replaceFirst("^(Mean|Median|Longest|\\S+ percentile of( the)?) (?!time in the named)", "The ");

@@ -2,6 +2,7 @@ package dev.lockstep.fault;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.HealTimer;
 import java.util.function.IntFunction;
 
 /** A lifecycle event of a fault, published to observers. */
@@ -47,7 +48,13 @@ public sealed interface FaultEvent extends ProtocolEvent {
     }
 
     /** The fault has ended. Published after its effects are undone. */
-    record Ended(int index, Fault fault) implements FaultEvent {}
+    record Ended(int index, Fault fault) implements FaultEvent, HealTimer.FaultEnd {
+        @Internal
+        @Override
+        public boolean isHeal() {
+            return FaultType.of(fault).scope() != FaultType.Scope.PLAN;
+        }
+    }
 
     /** The fault is skipped because no node holds a role that it targets. */
     record Skipped(int index, Fault fault) implements FaultEvent {}

@@ -1,7 +1,9 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.measure.Access;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.KindLatency;
 import dev.lockstep.measure.LagOverTime;
@@ -326,10 +328,12 @@ public final class RunReport {
     /** Adds availability and the protocol's own metrics. */
     private static void addMetrics(Report report, RunResult result, MetricLabels labels) {
         TextTable table = new TextTable().text("metric").figures("value");
-        result.measures().forEach((name, value) -> table.row(name, ReportNumbers.of(value)));
+        // the table of operations has the latency of each kind
+        Map<String, Number> shown = Maps.filterKeys(result.measures(), name -> !Access.isLatencyMetric(name));
+        shown.forEach((name, value) -> table.row(name, ReportNumbers.of(value)));
         report.table(table, () -> {
             TextTable labelled = new TextTable().text("metric").figures("value").text("name in options and files");
-            result.measures().forEach((name, value) -> labelled.row(labels.title(name), ReportNumbers.of(value), name));
+            shown.forEach((name, value) -> labelled.row(labels.title(name), ReportNumbers.of(value), name));
             return labelled.toTable();
         });
     }

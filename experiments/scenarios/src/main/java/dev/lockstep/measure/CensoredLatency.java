@@ -7,13 +7,11 @@ import java.util.TreeSet;
  * The latency of requests of which some were not served.
  *
  * <p>An unserved request ranks slowest, and counts with its wait until the end of the run. A request in flight is neither served
- * nor unserved, so its wait can only raise a statistic.
+ * nor unserved, so its wait can raise a statistic, but never makes it a lower bound.
  *
  * @param lowerBounds the names of the metrics whose true value is higher
  */
 record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds) {
-    /** Requests in flight that raise a statistic by more than this factor are stalled, and not merely recent. */
-    private static final double STALLED = 2;
 
     /** Summarizes the latencies of the served requests and the waits of the others, in nanoseconds. */
     static CensoredLatency of(RecordedLatencies served, RecordedLatencies unserved, RecordedLatencies inFlight) {
@@ -27,8 +25,7 @@ record CensoredLatency(LatencySummary summary, SortedSet<String> lowerBounds) {
 
         SortedSet<String> lowerBounds = new TreeSet<>();
         for (LatencyStatistic statistic : LatencyStatistic.values()) {
-            boolean isUnserved = statistic.highestRank(decided.count()) > served.count();
-            if (isUnserved || statistic.of(raised) > STALLED * statistic.of(decided)) {
+            if (statistic.highestRank(decided.count()) > served.count()) {
                 lowerBounds.add(statistic.metric());
             }
         }

@@ -389,6 +389,10 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return invocations.upTo((endNanos + ONE_SECOND_NANOS - 1) / ONE_SECOND_NANOS);
     }
 
+    LatencySample total(Access access, Span span) {
+        return kinds.total(access, span);
+    }
+
     LatencySample total(Span span) {
         LatencySample total = new LatencySample();
         for (WindowedLatencies ofClient : latencies) {

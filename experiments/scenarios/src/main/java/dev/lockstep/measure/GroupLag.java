@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.replication.ReplicaEvent;
@@ -48,6 +49,7 @@ final class GroupLag implements Measure {
     private final BitSet down = new BitSet();
     private final BitSet removed = new BitSet();
     private final BitSet byzantine = new BitSet();
+    private final HealTimer healTimer = new HealTimer();
 
     /** Empty until a replica reports progress, so that other protocols pay nothing for each node. */
     private Replica[] replicas = new Replica[0];
@@ -66,6 +68,7 @@ final class GroupLag implements Measure {
     private long recentHead;
     private long recentHeadNanos;
     private long markedHead;
+    private long headAtHeal;
 
     /** Creates the tracker of the {@code size} replicas whose ids in the run start at {@code firstNode}. */
     GroupLag(int size, int firstNode, ReplicaLag.Sampling sampling, boolean isDeferrable) {
@@ -92,16 +95,35 @@ final class GroupLag implements Measure {
             return;
         }
         advanceTo(timeNanos);
+        if (node >= 0 && event instanceof ReplicaProgress progress) {
+            onProgress(timeNanos, node, progress);
+            return;
+        }
         if (node < 0) {
-            if (event instanceof FaultEvent.Ended ended) {
+            if (event instanceof FaultEvent.Ended ended && ended.isHeal()) {
                 onFaultEnded(timeNanos, ended.fault());
             }
-        } else if (event instanceof ReplicaProgress progress) {
-            onProgress(timeNanos, node, progress);
         } else if (event instanceof ReplicaProgress.Members members) {
             onMembers(timeNanos, node, members);
         } else if (event instanceof NodeLifecycle lifecycle) {
             onLifecycle(timeNanos, node, lifecycle);
+        }
+        if (healTimer.restartsAt(timeNanos, event)) {
+            headAtHeal = head;
+        }
+        stopIfConverged(timeNanos);
+    }
+
+    private void stopIfConverged(long timeNanos) {
+        if (healTimer.isRunning()) {
+            long lowest = IntStream.range(0, size)
+                    .filter(node -> isTracked(node) && !down.get(node))
+                    .mapToLong(node -> replicas.length == 0 ? 0 : replicas[node].position)
+                    .min()
+                    .orElse(0);
+            if (lowest >= headAtHeal) {
+                healTimer.stop(timeNanos);
+            }
         }
     }
 
@@ -113,7 +135,11 @@ final class GroupLag implements Measure {
         }
         Replica replica = replicas[node];
         recordLag(node);
+        boolean wasBehindHeal = replica.position < headAtHeal;
         replica.position = progress.appliedPosition();
+        if (wasBehindHeal && replica.position >= headAtHeal) {
+            stopIfConverged(timeNanos);
+        }
         replica.reached = Math.max(replica.reached, replica.position);
         if (replica.position > head && !byzantine.get(node) && !(progress instanceof ReplicaProgress.Restored)) {
             head = replica.position;
@@ -170,7 +196,7 @@ final class GroupLag implements Measure {
     }
 
     private void onFaultEnded(long timeNanos, Fault fault) {
-        if (replicas.length == 0 || FaultType.of(fault).scope() == FaultType.Scope.PLAN) {
+        if (replicas.length == 0) {
             return;
         }
         if (FaultType.of(fault).scope() == FaultType.Scope.LINKS && FaultType.of(fault) != FaultType.ISOLATE) {
@@ -242,6 +268,7 @@ final class GroupLag implements Measure {
                 .filter(node ->
                         isTracked(node) && (replicas[node].position < settledHead || replicas[node].hasRestarted))
                 .count();
+        healTimer.report(endNanos, report);
         report.put(ReplicaLag.MAX, maxLag);
         report.put(ReplicaLag.LAGGING, lagging);
         if (lagging > 0) {

@@ -45,7 +45,11 @@ final class KindMeasure {
         Kind kind = kind(operation.kind);
         if (operation.isSuccess()) {
             long nanos = endNanos - operation.startNanos;
-            kind.latencies.record(operation.detail, nanos, isInWindow);
+            if (operation.isReadOnly) {
+                kind.latencies.recordRead(operation.detail, nanos, isInWindow);
+            } else {
+                kind.latencies.recordWrite(nanos, isInWindow);
+            }
             if (slowest.size() < SLOWEST
                     || nanos / NANOS_PER_MILLI > slowest.element().latencyMillis()) {
                 addSlowest(client, operation, nanos, phases);
@@ -91,6 +95,13 @@ final class KindMeasure {
                         ? kind.latencies.summary(name, kind.failedInWindow, kind.abandonedInWindow, span)
                         : kind.latencies.summary(name, kind.failed, kind.abandoned, span)));
         return all;
+    }
+
+    /** Returns the latencies of the successful reads or writes, of all kinds. */
+    LatencySample total(Access access, Span span) {
+        LatencySample total = new LatencySample();
+        kinds.values().forEach(kind -> kind.latencies.addTo(total, access, span));
+        return total;
     }
 
     /** Returns the slowest operations in descending order of latency, with ties broken by start time. */

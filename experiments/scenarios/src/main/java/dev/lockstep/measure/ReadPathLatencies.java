@@ -1,7 +1,6 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.measure.WindowedLatencies.Span;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,10 +18,15 @@ final class ReadPathLatencies {
     private static final int MAX_PATHS = 10;
 
     private final Map<String, WindowedLatencies> byPath = new TreeMap<>();
+    private final WindowedLatencies writes = new WindowedLatencies(false);
     private String latestPath = NO_PATH;
     private @Nullable WindowedLatencies latest;
 
-    void record(@Nullable String path, long nanos, boolean isInWindow) {
+    void recordWrite(long nanos, boolean isInWindow) {
+        writes.add(nanos, isInWindow);
+    }
+
+    void recordRead(@Nullable String path, long nanos, boolean isInWindow) {
         String name = path == null ? NO_PATH : path;
         if (latest == null || !name.equals(latestPath)) {
             boolean isTracked = byPath.size() < MAX_PATHS || byPath.containsKey(name);
@@ -34,16 +38,22 @@ final class ReadPathLatencies {
 
     KindLatency summary(String kind, long failed, long abandoned, Span span) {
         Map<String, LatencySummary> paths = new TreeMap<>();
-        byPath.forEach((path, latencies) -> paths.put(path, sum(List.of(latencies), span)));
-        paths.values().removeIf(path -> path.count() == 0);
-        LatencySummary all = paths.size() == 1 ? paths.values().iterator().next() : sum(byPath.values(), span);
-        paths.remove(NO_PATH);
-        return new KindLatency(kind, failed, abandoned, all, paths);
+        byPath.forEach((path, latencies) -> {
+            LatencySample ofPath = new LatencySample();
+            if (!path.equals(NO_PATH)) {
+                latencies.addTo(ofPath, span);
+            }
+            if (ofPath.count() > 0) {
+                paths.put(path, ofPath.summary());
+            }
+        });
+        LatencySample all = new LatencySample();
+        addTo(all, Access.READ, span);
+        addTo(all, Access.WRITE, span);
+        return new KindLatency(kind, failed, abandoned, all.summary(), paths);
     }
 
-    private static LatencySummary sum(Collection<WindowedLatencies> paths, Span span) {
-        LatencySample all = new LatencySample();
-        paths.forEach(path -> path.addTo(all, span));
-        return all.summary();
+    void addTo(LatencySample sum, Access access, Span span) {
+        (access == Access.READ ? byPath.values() : List.of(writes)).forEach(part -> part.addTo(sum, span));
     }
 }

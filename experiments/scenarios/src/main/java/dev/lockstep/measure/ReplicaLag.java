@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import dev.lockstep.fault.ClusterHealth;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import java.time.Duration;
@@ -62,7 +63,8 @@ public final class ReplicaLag implements ClusterHealth {
         this.groups = IntStream.range(0, ids.groups())
                 .mapToObj(group -> new GroupLag(size, group * size, sampling, !isReadDuringRun))
                 .toList();
-        this.measure = ids.combined(List.copyOf(groups), List.of(MAX_METRIC, CATCH_UP_METRIC, LAGGING_METRIC));
+        this.measure = ids.combined(
+                List.copyOf(groups), List.of(MAX_METRIC, CATCH_UP_METRIC, LAGGING_METRIC, HealTimer.METRIC));
     }
 
     /** Returns the observer, which also reports the metrics. */

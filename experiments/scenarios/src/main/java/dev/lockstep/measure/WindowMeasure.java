@@ -2,8 +2,12 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.measure.WindowedLatencies.Span;
 import dev.lockstep.node.Internal;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
 
@@ -35,7 +39,8 @@ public final class WindowMeasure implements OperationTracker.Listener {
 
     private static final class Tally {
         /** The start times of the failed and abandoned requests, since the load began. */
-        final LatencyCounts unsuccessfulStarts = new LatencyCounts();
+        final Map<Access, LatencyCounts> unsuccessfulStarts =
+                Maps.toMap(EnumSet.allOf(Access.class), access -> new LatencyCounts());
 
         long succeeded;
         long failed;
@@ -43,6 +48,10 @@ public final class WindowMeasure implements OperationTracker.Listener {
 
         /** The successes that occurred in the period, whenever they were requested. */
         long completions;
+
+        LatencyCounts startsOf(Access access) {
+            return Objects.requireNonNull(unsuccessfulStarts.get(access));
+        }
     }
 
     /**
@@ -86,8 +95,8 @@ public final class WindowMeasure implements OperationTracker.Listener {
             case ABANDONED, PENDING -> tally.abandoned++;
         }
         if (!operation.isSuccess()) {
-            tally.unsuccessfulStarts.add(
-                    Math.max(0, operation.startNanos - bounds.load().startNanos()));
+            tally.startsOf(Access.of(operation))
+                    .add(Math.max(0, operation.startNanos - bounds.load().startNanos()));
         }
     }
 
@@ -127,10 +136,11 @@ public final class WindowMeasure implements OperationTracker.Listener {
         long fromNanos = span == Span.WINDOW
                 ? bounds.openingNanos()
                 : Math.min(endNanos, bounds.load().startNanos());
-        LatencySample unserved =
-                waits(tally.unsuccessfulStarts, endNanos - bounds.load().startNanos());
+        LatencySample unserved = new LatencySample();
         LatencySample inFlight = new LatencySample();
-        addPending(span, endNanos, unserved, inFlight);
+        for (Access access : Access.values()) {
+            addWaits(access, span, endNanos, unserved, inFlight);
+        }
         long overdue = unserved.count() - tally.failed - tally.abandoned;
         long pending = overdue + inFlight.count();
         long loadNanos = bounds.load().nanosBetween(fromNanos, endNanos);
@@ -162,20 +172,42 @@ public final class WindowMeasure implements OperationTracker.Listener {
                 latency.lowerBounds());
     }
 
-    private static LatencySample waits(LatencyCounts starts, long endNanos) {
+    /** Returns the latency of the reads and of the writes among the requests that {@link #outcome} counts. */
+    Map<Access, CensoredLatency> latencyByAccess(long endNanos) {
+        if (bounds.load().nanosBetween(bounds.openingNanos(), endNanos) > 0) {
+            Map<Access, CensoredLatency> window = latencyByAccess(Span.WINDOW, endNanos);
+            if (window.values().stream().anyMatch(latency -> latency.summary().count() > 0)) {
+                return window;
+            }
+        }
+        return latencyByAccess(Span.WHOLE_RUN, endNanos);
+    }
+
+    private Map<Access, CensoredLatency> latencyByAccess(Span span, long endNanos) {
+        return Maps.toMap(EnumSet.allOf(Access.class), access -> {
+            LatencySample unserved = new LatencySample();
+            LatencySample inFlight = new LatencySample();
+            addWaits(access, span, endNanos, unserved, inFlight);
+            return CensoredLatency.of(source.total(access, span).recorded(), unserved.recorded(), inFlight.recorded());
+        });
+    }
+
+    /** Adds the waits of the reads or writes that did not succeed. */
+    private void addWaits(Access access, Span span, long endNanos, LatencySample unserved, LatencySample inFlight) {
         LatencySample byStart = new LatencySample();
-        starts.addTo(byStart);
-        LatencySample waits = new LatencySample();
-        byStart.recorded().forEach((startNanos, count) -> waits.add(Math.max(0, endNanos - startNanos), count));
-        return waits;
+        (span == Span.WINDOW ? inWindow : inRun).startsOf(access).addTo(byStart);
+        long loadNanos = endNanos - bounds.load().startNanos();
+        byStart.recorded().forEach((startNanos, count) -> unserved.add(Math.max(0, loadNanos - startNanos), count));
+        addPending(access, span, endNanos, unserved, inFlight);
     }
 
     /** The start-up does not excuse a request that never gets a response, so an earlier one counts if it is overdue in the window. */
-    private void addPending(Span span, long endNanos, LatencySample unserved, LatencySample inFlight) {
+    private void addPending(Access access, Span span, long endNanos, LatencySample unserved, LatencySample inFlight) {
         long fromNanos = span == Span.WINDOW ? bounds.openingNanos() : source.fromNanos();
         source.tracker().forEachPending(operation -> {
             long startNanos = operation.startNanos;
-            if (span == Span.WINDOW && !bounds.load().contains(startNanos)) {
+            if (Access.of(operation) != access
+                    || (span == Span.WINDOW && !bounds.load().contains(startNanos))) {
                 return;
             }
             long untilNanos = crashes.awaitedUntilNanos(operation, endNanos);

@@ -8,6 +8,7 @@ import dev.lockstep.measure.ReplicaLag;
 import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.memory.MemoryMetrics;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
 import java.util.stream.Stream;
@@ -299,6 +300,7 @@ public final class CommonMetrics {
             ReplicaLag.MAX_METRIC,
             ReplicaLag.CATCH_UP_METRIC,
             ReplicaLag.LAGGING_METRIC,
+            HealTimer.METRIC,
             Metric.fraction(StaleReads.SHARE, "Fraction of successful reads that missed an acknowledged write.")
                     .lowerIsBetter()
                     .absentWhen(
@@ -394,7 +396,8 @@ public final class CommonMetrics {
     private static List<Metric> withDerivedMetrics(Metric... others) {
         List<Metric> all =
                 Stream.concat(Stream.of(others), MachineMetrics.ALL.stream()).toList();
-        return Stream.concat(all.stream(), WindowMetrics.ofWholeRun(all).stream())
+        return Stream.of(all, WindowMetrics.ofWholeRun(all), WindowMetrics.ofReadsAndWrites(all))
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -47,6 +47,18 @@ public final class Metrics {
     /** 99th percentile of latency after the warm-up, in milliseconds. */
     public static final Metric STEADY_LATENCY_P99 = common("steady.p99");
 
+    /** Median latency of read-only requests, in milliseconds. */
+    public static final Metric READ_LATENCY_P50 = common("read.latency.p50");
+
+    /** 99th percentile of the latency of read-only requests, in milliseconds. */
+    public static final Metric READ_LATENCY_P99 = common("read.latency.p99");
+
+    /** Median latency of write requests, in milliseconds. */
+    public static final Metric WRITE_LATENCY_P50 = common("write.latency.p50");
+
+    /** 99th percentile of the latency of write requests, in milliseconds. */
+    public static final Metric WRITE_LATENCY_P99 = common("write.latency.p99");
+
     /** Number of successful operations. */
     public static final Metric OPERATIONS_SUCCEEDED = common("operationsSucceeded");
 
@@ -76,6 +88,9 @@ public final class Metrics {
 
     /** Longest time from a fault until throughput recovered, in seconds. */
     public static final Metric RECOVERY_TIME = common("recoveryMaxSeconds");
+
+    /** Time from the end of the last fault until every running replica has everything that any had then, in seconds. */
+    public static final Metric CONVERGENCE_AFTER_HEAL = common("convergenceAfterHealSeconds");
 
     /** Number of messages sent. */
     public static final Metric MESSAGES = common("messages");

@@ -1,13 +1,17 @@
 package dev.lockstep.metric;
 
+import com.google.common.collect.Maps;
+import dev.lockstep.measure.Access;
 import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.WindowResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -77,6 +81,23 @@ public final class WindowMetrics {
                                 .map(alias -> WHOLE_RUN + alias)
                                 .toArray(String[]::new)))
                 .toList();
+    }
+
+    /** Returns the counterparts of the statistics of latency for reads and for writes. */
+    static List<Metric> ofReadsAndWrites(List<Metric> metrics) {
+        Map<String, Metric> byName = Maps.uniqueIndex(metrics, Metric::name);
+        List<Metric> counterparts = new ArrayList<>();
+        for (Access access : Access.values()) {
+            for (LatencyStatistic statistic : LatencyStatistic.values()) {
+                Metric ofAll = Objects.requireNonNull(byName.get(statistic.metric()));
+                counterparts.add(Metric.millis(
+                                access.metric(statistic), "Like " + ofAll.name() + ", for " + access.word() + "s only.")
+                        .lowerIsBetter()
+                        .absentWhen("no " + access.word() + " ended or became overdue")
+                        .alsoNamed(access.word() + "." + ofAll.aliases().get(0)));
+            }
+        }
+        return counterparts;
     }
 
     /** Renames the values of the whole run, and replaces them with those of the window if the result has one. */

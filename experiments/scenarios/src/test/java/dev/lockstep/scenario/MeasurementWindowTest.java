@@ -44,7 +44,7 @@ class MeasurementWindowTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9s, 2910", "11500ms, 400", "0s, 10900"})
+    @CsvSource({"9s, 2910", "0s, 10900"})
     void aPercentileThatFallsOnAnUnansweredRequestIsALowerBound(String pausedAt, double waitedMillis) {
         RunResult result = run("faults=[pause: {node: 0, at: " + pausedAt + "}]");
         RunResult stored = LockstepMapper.json()
@@ -57,6 +57,14 @@ class MeasurementWindowTest {
             assertThat(value).isInstanceOf(LowerBound.class);
             assertThat(value.doubleValue()).isCloseTo(waitedMillis, withinPercentage(3));
         }
+    }
+
+    @Test
+    void requestsInFlightRaiseAPercentileButMakeNoLowerBound() {
+        RunResult result = run("faults=[pause: {node: 0, at: 11500ms}]");
+
+        assertThat(Metrics.value(result, Metrics.LATENCY_P99)).hasValueCloseTo(400, withinPercentage(3));
+        assertThat(result.lowerBounds()).noneMatch(name -> name.contains("atency"));
     }
 
     @Test

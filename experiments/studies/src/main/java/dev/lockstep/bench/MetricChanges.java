@@ -213,9 +213,10 @@ final class MetricChanges {
 
     /** Nearly equal latencies have a deviation of 0 in one bucket of the histogram, and a positive one across two. */
     private boolean isRounding(Metric metric, Difference difference) {
-        return metric.name().equals("latencyDeviationMillis")
+        return metric.name().endsWith("atencyDeviationMillis")
                 && difference.difference().mean()
-                        < HISTOGRAM_RESOLUTION * means(Pair::before).getOrDefault("latencyMeanMillis", 0.0);
+                        < HISTOGRAM_RESOLUTION
+                                * means(Pair::before).getOrDefault(metric.name().replace("Deviation", "Mean"), 0.0);
     }
 
     private boolean isDistortedByOtherProcesses(Metric metric) {

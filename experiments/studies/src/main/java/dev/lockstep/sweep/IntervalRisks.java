@@ -130,7 +130,7 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         return new Observation(
                 value.doubleValue(),
                 value instanceof LowerBound,
-                cliffMillis.getOrDefault(name.replace("steadyLatency", "latency"), 0.0),
+                cliffMillis.getOrDefault(name.replaceFirst("^(steady|read|write)Latency", "latency"), 0.0),
                 dependsOnLeader(name));
     }
 

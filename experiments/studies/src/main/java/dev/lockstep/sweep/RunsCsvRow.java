@@ -1,7 +1,9 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.check.Undecided;
+import dev.lockstep.measure.Access;
 import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
@@ -42,7 +44,11 @@ final class RunsCsvRow {
 
     /** The metrics that are newer than the column {@link #UNDECIDED}, and follow it. */
     private static final List<String> LATER_METRICS = List.of(
-            "longestWithoutWriteSeconds", "writeSpreadMedianSeconds", "writeSpreadP99Seconds", "writeSpreadMaxSeconds");
+            "longestWithoutWriteSeconds",
+            "writeSpreadMedianSeconds",
+            "writeSpreadP99Seconds",
+            "writeSpreadMaxSeconds",
+            HealTimer.METRIC.name());
 
     private RunsCsvRow() {}
 
@@ -56,7 +62,9 @@ final class RunsCsvRow {
         columns.addAll(plan.measureNames());
         // Appended last, so that the other columns keep their positions.
         List<String> appended = columns.stream()
-                .filter(name -> WindowMetrics.isOfWholeRun(name) || LATER_METRICS.contains(name))
+                .filter(name -> WindowMetrics.isOfWholeRun(name)
+                        || Access.isLatencyMetric(name)
+                        || LATER_METRICS.contains(name))
                 .toList();
         appended.forEach(columns::remove);
         columns.addAll(ANNOTATIONS);

@@ -119,6 +119,7 @@ class SweepExecutionTest {
                 "regionLinkMaxShare",
                 "replicaLagMax",
                 "catchUpSecondsMax",
+                "convergenceAfterHealSeconds",
                 "laggingReplicasAtEnd",
                 "stateBytesMax",
                 "stateBytesPerNode",

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.protocol.HealTimer;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
 
@@ -33,6 +34,7 @@ final class AntiEntropyMetrics {
                     .lowerIsBetter()
                     .absentWhen("nothing was written")
                     .acrossGroups(Metric.Aggregation.MAX),
+            HealTimer.METRIC,
             Metric.count("writes", "Values that clients wrote.").neutral(),
             Metric.count(
                             "deletes",

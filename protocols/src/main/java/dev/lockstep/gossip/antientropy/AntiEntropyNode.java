@@ -57,7 +57,7 @@ final class AntiEntropyNode implements Node {
         for (int i = 0; i < seeding.keys(); i++) {
             boolean isNewer = context.id() == 0 && i < seeding.newer();
             Value value = new Value((isNewer ? "new" : "old") + i, seeding.valueBytes());
-            map.store(new Entry("seed" + i, isNewer ? SEEDED_NEWER : SEEDED, value), 0);
+            map.store(new Entry(seedKey(i), isNewer ? SEEDED_NEWER : SEEDED, value), 0);
         }
         context.emit(new AntiEntropyEvent.DigestChanged(map.tree().root()));
         context.setTimer(
@@ -155,6 +155,10 @@ final class AntiEntropyNode implements Node {
             context.emit(new AntiEntropyEvent.Stored(key, version, true, entry.isCertificate()));
             context.emit(new AntiEntropyEvent.DigestChanged(map.tree().root()));
         }
+    }
+
+    static String seedKey(int index) {
+        return "seed" + index;
     }
 
     ReplicaMap map() {

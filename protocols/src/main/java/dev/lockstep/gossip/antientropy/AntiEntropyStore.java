@@ -112,6 +112,7 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowCon
                 new ConvergenceMeasure(cluster),
                 new ExchangeMeasure(),
                 new DeletionMeasure(cluster, keys),
+                new HealMeasure(options, cluster, keys),
                 new WriteSpreadMeasure(cluster, keys));
     }
 

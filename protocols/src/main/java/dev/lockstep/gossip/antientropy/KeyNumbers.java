@@ -41,6 +41,10 @@ final class KeyNumbers {
         return lastNumber;
     }
 
+    int size() {
+        return size;
+    }
+
     private int add(String key) {
         if (size == keys.length) {
             keys = Arrays.copyOf(keys, 2 * size);

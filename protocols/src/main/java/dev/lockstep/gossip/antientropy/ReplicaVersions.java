@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Cluster;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +61,27 @@ final class ReplicaVersions {
 
     /** Returns whether any replica has an older version of the key than the given one. */
     boolean hasOlder(String key, Version than) {
-        for (int row = firstRow(keys.find(key)); row != NONE; row = nextRows[row]) {
-            if (Objects.requireNonNull(versions[row]).compareTo(than) < 0) {
-                return true;
-            }
+        return holders(keys.find(key), held -> held.compareTo(than) < 0) > 0;
+    }
+
+    /** Returns the number of replicas that have a matching version of the key with this number. */
+    int holders(int key, Predicate<Version> matches) {
+        int holders = 0;
+        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
+            holders += matches.test(Objects.requireNonNull(versions[row])) ? holderCounts[row] : 0;
         }
-        return false;
+        return holders;
+    }
+
+    /** Returns the newest version that any replica has of the key with this number. */
+    @Nullable
+    Version newest(int key) {
+        Version newest = null;
+        for (int row = firstRow(key); row != NONE; row = nextRows[row]) {
+            Version held = Objects.requireNonNull(versions[row]);
+            newest = newest == null || held.compareTo(newest) > 0 ? held : newest;
+        }
+        return newest;
     }
 
     private int firstRow(int key) {

@@ -195,6 +195,7 @@ public final class RunMeasurements {
             all.add(1, streamedCheck == null ? new StaleReads(cluster.initialRecords()) : streamedCheck.staleReads());
         }
         all.add(1, replicaLag.measure());
+        all.add(1, window.accessLatency());
         ofCluster.observer().ifPresent(leaders -> all.add(1, leaders));
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {

@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 import com.google.common.collect.Ordering;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.AccessLatency;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Deadline;
@@ -131,6 +132,10 @@ public final class WindowCollector {
                 ? null
                 : new SpreadCosts(bounds, spreads, run.scenario().workload() instanceof Script);
         costs = new WindowCosts(run, bounds, requests, simulation, cpuNanos, spreadCosts);
+    }
+
+    Measure accessLatency() {
+        return new AccessLatency(requests);
     }
 
     long drainedBacklog() {

@@ -1,0 +1,43 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.protocol.Measure;
+import java.util.List;
+
+/** Reports the latency of the reads and of the writes in the measurement window. It records nothing itself. */
+@Internal
+public final class AccessLatency implements Measure {
+    private final WindowMeasure window;
+
+    public AccessLatency(WindowMeasure window) {
+        this.window = window;
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isDeferrable() {
+        return true;
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {}
+
+    @Override
+    public void report(long endNanos, Report report) {
+        window.latencyByAccess(endNanos).forEach((access, latency) -> {
+            for (LatencyStatistic statistic : LatencyStatistic.values()) {
+                boolean isLowerBound = latency.lowerBounds().contains(statistic.metric());
+                report.putIf(
+                        latency.summary().count() > 0,
+                        access.metric(statistic),
+                        LowerBound.when(isLowerBound, statistic.of(latency.summary())));
+            }
+        });
+    }
+}

@@ -1,0 +1,110 @@
+package dev.lockstep.gossip.antientropy;
+
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.HealTimer;
+import dev.lockstep.protocol.Measure;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the time from the last heal until every running replica has, for each key, the newest version that any had at the
+ * heal, or a newer one. Maps are held in memory, so what only crashed replicas had is lost, and is not awaited.
+ */
+final class HealMeasure implements Measure {
+
+    private final Cluster cluster;
+    private final int newerSeeds;
+    private final KeyNumbers keys;
+    private final ReplicaVersions versions;
+    private final HealTimer timer = new HealTimer();
+    private final BitSet up = new BitSet();
+
+    /** The version of the newest deletion of each key, by key number. */
+    private final Map<Integer, Version> deletions = new TreeMap<>();
+
+    /** The versions that some replica still lacks, by key number. */
+    private @Nullable Version[] awaited = new Version[0];
+
+    private int awaitedCount;
+
+    HealMeasure(AntiEntropyOptions options, Cluster cluster, KeyNumbers keys) {
+        this.cluster = cluster;
+        this.newerSeeds = options.seeding().newer();
+        this.keys = keys;
+        this.versions = new ReplicaVersions(cluster, keys);
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof AntiEntropyEvent.Stored stored) {
+            onStored(node, stored);
+        } else if (event instanceof AntiEntropyEvent || cluster.isClient(node)) {
+            return;
+        } else {
+            onLifecycle(node, event);
+            if (timer.restartsAt(timeNanos, event)) {
+                awaitNewestVersions();
+            }
+        }
+        if (awaitedCount == 0 && timer.isRunning()) {
+            timer.stop(timeNanos);
+        }
+    }
+
+    private void onStored(int node, AntiEntropyEvent.Stored stored) {
+        versions.put(node, stored.key(), stored.version());
+        int key = keys.number(stored.key());
+        if (stored.isWrite() && stored.isCertificate()) {
+            deletions.merge(key, stored.version(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+        }
+        releaseIfSpread(key);
+    }
+
+    private void onLifecycle(int node, ProtocolEvent event) {
+        if (event instanceof NodeLifecycle.Started) {
+            up.set(node);
+            for (int seed = 0; node == 0 && seed < newerSeeds; seed++) {
+                versions.put(node, AntiEntropyNode.seedKey(seed), AntiEntropyNode.SEEDED_NEWER);
+            }
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            up.clear(node);
+            versions.clear(node);
+            for (int key = 0; key < awaited.length; key++) {
+                releaseIfSpread(key);
+            }
+        }
+    }
+
+    private void awaitNewestVersions() {
+        awaited = new Version[keys.size()];
+        awaitedCount = 0;
+        for (int key = 0; key < awaited.length; key++) {
+            awaited[key] = versions.newest(key);
+            awaitedCount += awaited[key] == null ? 0 : 1;
+            releaseIfSpread(key);
+        }
+    }
+
+    private void releaseIfSpread(int key) {
+        Version version = key < awaited.length ? awaited[key] : null;
+        if (version == null) {
+            return;
+        }
+        int holders = versions.holders(key, held -> held.compareTo(version) >= 0);
+        // a death certificate may have expired, so a replica without any entry also has the deletion
+        int expected = version.equals(deletions.get(key)) ? versions.holders(key, any -> true) : up.cardinality();
+        if (holders == expected || holders == 0) {
+            awaited[key] = null;
+            awaitedCount--;
+        }
+    }
+
+    @Override
+    public void report(long endNanos, Report report) {
+        timer.report(endNanos, report);
+    }
+}
