@@ -15,6 +15,11 @@ public interface SpreadMeasure extends Measure {
     /** Returns how long the work lasted in a run that ended at this time. */
     Work work(long endNanos);
 
+    /** Returns whether an item causes work for ever, so that its cost grows with the length of the run. */
+    default boolean isEndless() {
+        return false;
+    }
+
     /**
      * The timing of the work that items cause. Either value can be {@link #UNKNOWN}.
      *

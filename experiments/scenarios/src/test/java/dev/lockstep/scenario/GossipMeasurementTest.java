@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipMeasurementTest {
     private static final String EPIDEMIC = "protocol: rumor, nodes: 100, options: {removal: NEVER}";
@@ -36,7 +37,7 @@ class GossipMeasurementTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                EPIDEMIC + "| tLastSeconds tAveCycles reachedAll messagesPerOperation",
+                EPIDEMIC + "| tLastSeconds tAveCycles reachedAll",
                 "protocol: rumor, nodes: 100, options: {k: 2} | deliveryRatio tLastCycles trafficPerNode redundancy bytesPerOperation messagesPerOperation",
                 "protocol: broadcast, nodes: 30 | reliability deliveredToAll bytesPerOperation",
                 "protocol: gossip, nodes: 30 | writeSpreadMedianSeconds bytesPerOperation messagesPerOperation",
@@ -50,6 +51,17 @@ class GossipMeasurementTest {
         for (String name : Splitter.on(' ').split(names)) {
             assertThat(exact(cutOff, name)).as(name).isCloseTo(exact(drained, name), withinPercentage(10));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", window: {from: 2s, until: 4s}", ", groups: 2, clients: 2"})
+    void theCostsOfRumorsThatAreNeverRemovedAreLowerBounds(String fields) {
+        Map<String, Number> values =
+                run("protocol: rumor, nodes: 10, options: {removal: NEVER, period: 100ms}" + fields, "rate: 5", 8);
+
+        assertThat(LowerBound.namesIn(values, List.of()))
+                .contains("messagesPerOperation", "bytesPerOperation", "cpuMicrosPerOperation")
+                .doesNotContain("tLastSeconds");
     }
 
     @Test

@@ -84,6 +84,11 @@ final class RumorMeasure implements SpreadMeasure {
                 .work();
     }
 
+    @Override
+    public boolean isEndless() {
+        return options.removal() == RumorOptions.Removal.NEVER && interested > 0;
+    }
+
     private Cohort<Spread> cohort(ToLongFunction<Spread> finishNanos, long endNanos) {
         List<Spread> measured = rumors.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())

@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * after the run, so the counters are sampled at growing intervals after the start and the end of the load.
  */
 final class SpreadCosts {
+    private static final String MESSAGES = "messagesPerOperation";
+    private static final String BYTES = "bytesPerOperation";
+    private static final String CPU = "cpuMicrosPerOperation";
     private static final double NANOS_PER_MICRO = 1e3;
     private static final long MIN_INTERVAL_NANOS = 50_000_000;
     private static final int INTERVALS_PER_ELAPSED_TIME = 10;
@@ -35,6 +38,11 @@ final class SpreadCosts {
         this.bounds = bounds;
         this.measures = measures;
         this.isScript = isScript;
+    }
+
+    /** Returns the costs that no run is long enough to measure, whatever its window and host. */
+    static List<String> endless(List<SpreadMeasure> measures) {
+        return measures.stream().anyMatch(SpreadMeasure::isEndless) ? List.of(MESSAGES, BYTES, CPU) : List.of();
     }
 
     void add(long nowNanos, Counters counters) {
@@ -97,9 +105,9 @@ final class SpreadCosts {
         double successes = (double) (until.successes - from.successes);
         Map<String, Double> costs = new TreeMap<>();
         if (successes > 0) {
-            costs.put("messagesPerOperation", (until.messages - from.messages) / successes);
-            costs.put("bytesPerOperation", (until.bytes - from.bytes) / successes);
-            costs.put("cpuMicrosPerOperation", (until.cpuNanos - from.cpuNanos) / NANOS_PER_MICRO / successes);
+            costs.put(MESSAGES, (until.messages - from.messages) / successes);
+            costs.put(BYTES, (until.bytes - from.bytes) / successes);
+            costs.put(CPU, (until.cpuNanos - from.cpuNanos) / NANOS_PER_MICRO / successes);
         }
         return costs;
     }

@@ -155,6 +155,7 @@ public final class WindowCollector {
     WindowResult result(long endNanos, ClusterMeasurements cluster, Collection<String> lowerBounds) {
         WindowMeasure.Outcome outcome = requests.outcome(endNanos, run.scenario()::groupOf);
         lowerBounds.addAll(outcome.lowerBounds());
+        lowerBounds.addAll(SpreadCosts.endless(spreads));
         WindowCosts.Totals totals = costs == null || outcome.isWholeRun() ? null : costs.close();
         List<NodeUse> nodes = totals == null ? List.of() : totals.nodes();
         long neededNanos = bounds.neededNanos();
