@@ -63,7 +63,7 @@ class MeasurementWindowTest {
     void requestsInFlightRaiseAPercentileButMakeNoLowerBound() {
         RunResult result = run("faults=[pause: {node: 0, at: 11500ms}]");
 
-        assertThat(Metrics.value(result, Metrics.LATENCY_P99)).hasValueCloseTo(400, withinPercentage(3));
+        assertThat(Metrics.value(result, Metrics.LATENCY_P99)).hasValueCloseTo(400.0, withinPercentage(3));
         assertThat(result.lowerBounds()).noneMatch(name -> name.contains("atency"));
     }
 
