@@ -85,8 +85,8 @@ record IncidentPrediction(Incident incident, String preset, Machine machine) {
             case OVERLOAD -> "";
             case STALE_DISK ->
                 "{restoreBackup: {node: 2, " + at + ", takenAt: " + time(0) + ", restartAfter: "
-                        + Incident.RESTORE_MILLIS + "ms}}, {crash: {node: 1, at: " + time(Incident.SECOND_CRASH_MILLIS)
-                        + ", disk: KEEP, restartAfter: " + duration + "}}";
+                        + Incident.RESTORE_MILLIS + "ms}}, {kill: {node: 1, at: " + time(Incident.SECOND_CRASH_MILLIS)
+                        + ", restartAfter: " + duration + "}}";
             case ISOLATED_MEMBER -> "{isolate: {node: 2, " + window + "}}";
             case PARTIAL_PARTITION -> "{partition: {groups: [[0, 1], [1, 2]], " + window + "}}";
             case ROLLING_RESTART ->

@@ -71,13 +71,13 @@ final class Prediction {
             case ETCD_WRITE -> etcd(settled + 25_000) + load(0, settled, settled + 20_000);
             case ETCD_READ -> etcd(settled + 25_000) + load(1, settled, settled + 20_000);
             case ETCD_FAILOVER ->
-                etcd(kill + 18 * timeout + 6_000) + load(0, settled, kill + 16 * timeout) + crash("leader", kill);
-            case ETCD_ELECTION -> etcd(kill + 30 * timeout) + "clients: 0\n" + crash("leader", kill);
+                etcd(kill + 18 * timeout + 6_000) + load(0, settled, kill + 16 * timeout) + killOf("leader", kill);
+            case ETCD_ELECTION -> etcd(kill + 30 * timeout) + "clients: 0\n" + killOf("leader", kill);
             // The interval between events is no multiple of the gossip interval, and the last event has time to spread.
             case SERF_EVENT ->
                 serf(400_000) + "workload: {openLoop: {rate: 0.47, arrivals: CONSTANT, start: 10s, stop: 116s}}\n";
             case SERF_FAILURE ->
-                serf(setup.profile().equals("wan") ? 400_000 : 100_000) + "clients: 0\n" + crash("any", 20_000);
+                serf(setup.profile().equals("wan") ? 400_000 : 100_000) + "clients: 0\n" + killOf("any", 20_000);
         };
     }
 
@@ -109,8 +109,8 @@ final class Prediction {
                 + "ms, operations: {readShare: " + readShare + ", valueSize: 5B}}}\n";
     }
 
-    private static String crash(String role, long atMillis) {
-        return "faults: [{crash: {node: " + role + ", at: " + atMillis + "ms}}]\n";
+    private static String killOf(String role, long atMillis) {
+        return "faults: [{kill: {node: " + role + ", at: " + atMillis + "ms}}]\n";
     }
 
     private boolean endpointHasItsRole(Trace trace) {

@@ -36,7 +36,14 @@ final class NodeEffects {
 
     /** Like {@link #crash}, but ends only the process. */
     Injection kill(ActiveFault window, int node) {
-        return takeDown(window, node, () -> host.kill(node));
+        return takeDown(window, node, () -> killProcess(node));
+    }
+
+    private void killProcess(int node) {
+        if (host.isUp(node)) {
+            interceptors.beforeKill(node);
+        }
+        host.kill(node);
     }
 
     private Injection takeDown(ActiveFault window, int node, Runnable end) {
@@ -78,7 +85,7 @@ final class NodeEffects {
     }
 
     private void exit(int node) {
-        host.kill(node);
+        killProcess(node);
         clearPauses(node);
     }
 

@@ -27,6 +27,7 @@ public final class NodeInterceptors implements PartitionedObserver {
     private IntConsumer writeFailureListener = node -> {};
     private IntConsumer readyToExitListener = node -> {};
     private BiConsumer<Integer, String> exitListener = (node, reason) -> {};
+    private IntConsumer killListener = node -> {};
     private int gracefulReplicas;
 
     /** Intercepts the nodes that {@code plan} targets, or all nodes if it targets a role. */
@@ -74,6 +75,15 @@ public final class NodeInterceptors implements PartitionedObserver {
     public boolean isStalled(int node) {
         InterceptorState state = byNode.get(node);
         return state != null && state.isStalled;
+    }
+
+    /** Sets the listener for nodes whose process a fault is about to end, while their machine keeps running. */
+    public void onKill(IntConsumer listener) {
+        killListener = listener;
+    }
+
+    void beforeKill(int node) {
+        killListener.accept(node);
     }
 
     boolean stopsGracefully(int node) {

@@ -27,6 +27,10 @@ final class BlockStage implements LinkStage {
         }
     }
 
+    boolean blocks(int from, int to, LinkTransport transport) {
+        return active.next(from, to, transport, RuleIndex.NONE) != RuleIndex.NONE;
+    }
+
     @Override
     public void pass(Flight flight) {
         int position = blocked.contains(flight.from(), flight.to()) ? active.first(flight) : RuleIndex.NONE;

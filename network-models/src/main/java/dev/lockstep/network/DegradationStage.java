@@ -37,6 +37,10 @@ final class DegradationStage implements LinkStage {
         this.corruptPurpose = purpose("corrupt");
     }
 
+    double meanDelayNanos() {
+        return rule.loss() >= 1 || rule.corrupt() >= 1 ? Double.POSITIVE_INFINITY : delayNanos.mean();
+    }
+
     @Override
     public void pass(Flight flight) {
         activation.markApplied();

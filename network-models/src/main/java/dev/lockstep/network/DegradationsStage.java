@@ -21,6 +21,17 @@ final class DegradationsStage implements LinkStage {
         active.remove(rule);
     }
 
+    /** Returns the mean delay that the rules add to a link, which is infinite if one loses every message. */
+    double meanDelayNanos(int from, int to, LinkTransport transport) {
+        double sum = 0;
+        int position = active.next(from, to, transport, RuleIndex.NONE);
+        while (position != RuleIndex.NONE) {
+            sum += active.get(position).meanDelayNanos();
+            position = active.next(from, to, transport, position);
+        }
+        return sum;
+    }
+
     @Override
     public void pass(Flight flight) {
         int position = active.first(flight);

@@ -51,6 +51,7 @@ public final class ModeledNetwork implements Network {
     private final @Nullable RegionLinks regionLinks;
     private final @Nullable DownstreamQueues downstream;
     private final boolean hasBackpressure;
+    private final LinkDelays delays;
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
@@ -124,7 +125,7 @@ public final class ModeledNetwork implements Network {
         this.nicBitsPerSecond =
                 bandwidth == null ? Long.MAX_VALUE : bandwidth.rate().bitsPerSecond();
         this.transportUse = new TransportUse(config.ordering(), null, () -> true);
-        LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
+        this.delays = delays(config.topology(), cluster, siteOfClient);
         this.regionLinks = RegionLinks.of(config.topology(), cluster);
         this.downstream = nics == null && regionLinks == null
                 ? null
@@ -302,6 +303,18 @@ public final class ModeledNetwork implements Network {
         return regionLinks == null
                 ? OptionalLong.empty()
                 : regionLinks.all().mapToLong(SharedLink::busyNanos).max();
+    }
+
+    /**
+     * Returns the mean delay of a link under the active faults, without queueing. It is infinite if no message gets
+     * through. Lanes may call this concurrently.
+     */
+    @Internal
+    public double expectedDelayNanos(int from, int to) {
+        LinkTransport transport = transportUse.of(null);
+        return blocks.blocks(from, to, transport)
+                ? Double.POSITIVE_INFINITY
+                : delays.meanNanos(from, to) + degradations.meanDelayNanos(from, to, transport);
     }
 
     /** Returns the view of this network through which a failure detector sends. It must not be used with lanes. */

@@ -7,11 +7,14 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Purpose;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.ClientEvent.Failed;
 import dev.lockstep.protocol.ClientEvent.Succeeded;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.random.Draws;
@@ -25,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of a dissemination protocol. It publishes each write as an item to a random node, in its own region if
- * possible, and retries periodically with a random node of any region.
+ * possible, and retries periodically with a random node of any region. It chooses among the nodes that its
+ * {@link Failover} considers usable.
  * The operation succeeds when a node acknowledges the item; how far the item spreads is
  * measured from delivery events.
  *
@@ -42,6 +46,9 @@ public final class PublishingClient implements Node {
     /** The longest back-off, in retry timeouts. Without a limit, an item would wait as long after an outage as it did during it. */
     private static final int MAX_BACKOFF = 4;
 
+    /** After this many unusable nodes in a row, the client takes the next usable one. */
+    private static final int MAX_SAMPLES = 8;
+
     private final Duration retryTimeout;
     private final Cluster cluster;
     private final long maxAgeNanos;
@@ -56,8 +63,9 @@ public final class PublishingClient implements Node {
     private long slowestNanos;
 
     private @Nullable Allowance allowance;
+    private @Nullable Failover failover;
 
-    private record Pending(Publish publish, long invokedNanos, long sentNanos) {}
+    private record Pending(Publish publish, int node, long invokedNanos, long sentNanos) {}
 
     /** The purpose of the random number that selects the target node. */
     private enum Draw implements Purpose {
@@ -88,7 +96,9 @@ public final class PublishingClient implements Node {
 
     @Override
     public void start(NodeContext context) {
-        // idle until the workload invokes an operation
+        if (RuntimeFeature.SHARED_FAILOVER.isIn(context)) {
+            context.emit(new ConnectionNotice.Subscribed());
+        }
     }
 
     @Override
@@ -96,13 +106,23 @@ public final class PublishingClient implements Node {
         if (message instanceof Invoke invoke) {
             invoke(context, invoke);
         } else if (message instanceof Published published) {
-            onPublished(context, published.item());
+            onPublished(context, from, published.item());
+        } else if (message instanceof ConnectionNotice notice) {
+            failover(context).onReconnection(notice);
+            pending.values().stream()
+                    .filter(item -> !notice.isOpen() && item.node == notice.replica())
+                    .limit(allowance(context).requests())
+                    .toList()
+                    .forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));
         }
     }
 
-    private void onPublished(NodeContext context, long item) {
+    private void onPublished(NodeContext context, int from, long item) {
         Pending acknowledged = pending.remove(item);
         if (acknowledged != null) {
+            if (acknowledged.node == from) {
+                failover(context).onResponse(from);
+            }
             silentRounds = 0;
             slowestNanos = Math.max(slowestNanos, context.monotonicNanos() - acknowledged.sentNanos);
             context.emit(new Succeeded(item, Outcome.DONE));
@@ -118,10 +138,23 @@ public final class PublishingClient implements Node {
             context.emit(FaultSymptom.CLIENT_TIMEOUT);
         }
         abandonOldItems(context);
-        dueItems(context).forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));
+        List<Pending> due = dueItems(context);
+        if (RuntimeFeature.SHARED_FAILOVER.isIn(context)) {
+            suspectSilentNodes(context, due);
+        }
+        due.forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));
         silentRounds++;
         if (!pending.isEmpty()) {
             beginRound(context);
+        }
+    }
+
+    /** A round also resends the items that were sent just before its end, which say nothing about their nodes. */
+    private void suspectSilentNodes(NodeContext context, List<Pending> due) {
+        for (Pending item : due) {
+            if (context.monotonicNanos() - item.sentNanos >= retryTimeout.toNanos() / 2) {
+                failover(context).onTimeout(item.node, retryTimeout.toNanos(), context::emit);
+            }
         }
     }
 
@@ -170,6 +203,13 @@ public final class PublishingClient implements Node {
         return allowance;
     }
 
+    private Failover failover(NodeContext context) {
+        if (failover == null) {
+            failover = Failover.of(cluster, context.id(), 0);
+        }
+        return failover;
+    }
+
     private void beginRound(NodeContext context) {
         slowestNanos = 0;
         context.setTimer(ClientTimer.RETRY, retryTimeout);
@@ -190,11 +230,26 @@ public final class PublishingClient implements Node {
     }
 
     private void sendToRandomNode(NodeContext context, Publish publish, long invokedNanos) {
-        boolean isRetry =
-                pending.put(publish.item(), new Pending(publish, invokedNanos, context.monotonicNanos())) != null;
-        List<Integer> local =
-                isRetry ? List.of() : cluster.places().localReplicas().of(context.id());
-        int choice = (int) Draws.below(context.draw(Draw.NODE), local.isEmpty() ? cluster.replicas() : local.size());
-        context.send(local.isEmpty() ? choice : local.get(choice), publish);
+        List<Integer> local = pending.containsKey(publish.item())
+                ? List.of()
+                : cluster.places().localReplicas().of(context.id());
+        int node = randomUsableNode(context, local);
+        pending.put(publish.item(), new Pending(publish, node, invokedNanos, context.monotonicNanos()));
+        context.send(node, publish);
+    }
+
+    /** Prefers the given nodes. If there are none, all nodes are equally likely. */
+    private int randomUsableNode(NodeContext context, List<Integer> local) {
+        int node = 0;
+        for (int i = 0; i < MAX_SAMPLES; i++) {
+            int choice =
+                    (int) Draws.below(context.draw(Draw.NODE), local.isEmpty() ? cluster.replicas() : local.size());
+            node = local.isEmpty() ? choice : local.get(choice);
+            if (failover(context).isUsable(node)) {
+                return node;
+            }
+        }
+        int usable = failover(context).nearest(node);
+        return usable == Failover.NONE ? node : usable;
     }
 }

@@ -24,19 +24,19 @@ final class AdminClient {
 
     private final Services services;
     private final Duration timeout;
-    private final int servers;
+    private final Routing routing;
     private final TreeMap<Integer, Pending> pending = new TreeMap<>();
-    private int leader;
 
-    AdminClient(Services services, Duration clientTimeout, int servers) {
+    AdminClient(Services services, Duration clientTimeout, Routing routing) {
         this.services = services;
         this.timeout = clientTimeout.multipliedBy(TIMEOUT_FACTOR);
-        this.servers = servers;
+        this.routing = routing;
     }
 
     void begin(Administer request) {
         if (request.action() instanceof GroupAction action) {
-            Pending added = new Pending(new Order(request.requestId(), action), new Alarm(services));
+            Pending added =
+                    new Pending(new Order(request.requestId(), action), new Alarm(services), services.nanoTime());
             pending.put(request.requestId(), added);
             send(added);
         } else {
@@ -59,27 +59,35 @@ final class AdminClient {
         }
     }
 
+    /** Sends the actions that were sent to a failed leader to the next one. */
+    void onLost(int server) {
+        for (Pending action : pending.values()) {
+            if (action.isForLeader() && action.target == server) {
+                action.alarm.set(Duration.ZERO, () -> send(action));
+            }
+        }
+    }
+
     private void onRefusal(Pending action, OrderRefused refusal) {
         if (refusal.isFinal()) {
             reject(action, refusal.reason());
             return;
         }
         if (action.isForLeader()) {
-            boolean isHint = refusal.leader() >= 0 && refusal.leader() != leader;
-            leader = isHint ? refusal.leader() : (leader + 1) % servers;
+            routing.onOrderRefused(services, action.target, refusal.leader());
         }
         retry(action, Client.BACKOFF, refusal.reason());
     }
 
     private void onTimeout(Pending action) {
         if (action.isForLeader()) {
-            leader = (action.target + 1) % servers;
+            routing.onOrderTimeout(services, action.target);
         }
         retry(action, Duration.ZERO, "no answer in time");
     }
 
     private void retry(Pending action, Duration delay, String reason) {
-        if (action.attempts == MAX_ATTEMPTS) {
+        if (action.attempts >= MAX_ATTEMPTS && routing.coversElection(services.nanoTime() - action.beganNanos)) {
             reject(action, reason);
         } else {
             action.alarm.set(delay, () -> send(action));
@@ -88,7 +96,9 @@ final class AdminClient {
 
     private void send(Pending action) {
         action.attempts++;
-        action.target = action.isForLeader() ? leader : action.order.action().server();
+        action.target = action.isForLeader()
+                ? routing.leaderForOrders()
+                : action.order.action().server();
         services.send(action.target, action.order);
         action.alarm.set(timeout, () -> onTimeout(action));
     }
@@ -106,12 +116,14 @@ final class AdminClient {
     private static final class Pending {
         private final Order order;
         private final Alarm alarm;
+        private final long beganNanos;
         private int target;
         private int attempts;
 
-        Pending(Order order, Alarm alarm) {
+        Pending(Order order, Alarm alarm, long beganNanos) {
             this.order = order;
             this.alarm = alarm;
+            this.beganNanos = beganNanos;
         }
 
         boolean isForLeader() {

@@ -6,6 +6,8 @@ import dev.lockstep.hosting.Services;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.replication.ClientMessage.Answer;
@@ -13,10 +15,11 @@ import dev.lockstep.replication.ClientMessage.Refusal;
 import dev.lockstep.replication.ClientMessage.Request;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
 
-/** Sends each operation to the presumed leader, and retries with another server after a rejection or a timeout. */
+/** Sends each operation to the presumed leader, and retries with another server after a rejection, an exit or a timeout. */
 final class Client implements Guest {
 
     /** The delay before a retry while no leader is known. */
@@ -28,17 +31,16 @@ final class Client implements Guest {
     private final Services services;
     private final Policy policy;
     private final AdminClient adminClient;
-    private final int servers;
+    private final Routing routing;
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
     private final Queue<Pending> queued = new ArrayDeque<>();
-    private int target;
 
-    Client(Services services, Policy policy, int servers) {
+    Client(Services services, Policy policy, Routing routing) {
         this.services = services;
         this.policy = policy;
-        this.servers = servers;
-        target = services.id() % servers;
-        adminClient = new AdminClient(services, policy.clientTimeout(), servers);
+        this.routing = routing;
+        adminClient = new AdminClient(services, policy.clientTimeout(), routing);
+        routing.start(services);
     }
 
     @Override
@@ -46,9 +48,13 @@ final class Client implements Guest {
         if (message instanceof Invoke invoke) {
             onInvoke(invoke);
         } else if (message instanceof Answer answer) {
+            routing.onResponse(from);
             onAnswer(answer);
         } else if (message instanceof Refusal refusal) {
+            routing.onResponse(from);
             onRefusal(from, refusal);
+        } else if (message instanceof ConnectionNotice notice) {
+            onConnection(notice);
         } else if (message instanceof Administer administer) {
             adminClient.begin(administer);
         } else {
@@ -89,15 +95,11 @@ final class Client implements Guest {
             return;
         }
         refused.alarm.cancel();
-        boolean isHint = refusal.leader() >= 0 && refusal.leader() != from;
+        refused.isInFlight = false;
+        boolean isHint = routing.onRefusal(services, from, refusal.leader());
         // two servers that name each other must not cause retries without a delay
         boolean isFirstHint = isHint && !refused.followsHint;
         refused.followsHint = isFirstHint;
-        if (isHint) {
-            target = refusal.leader();
-        } else if (target == from) {
-            target = (from + 1) % servers;
-        }
         if (refusal.isUnknown() && !mayRetry(refused)) {
             abandon(refused, refusal.reason());
         } else if (isFirstHint) {
@@ -107,14 +109,31 @@ final class Client implements Guest {
         }
     }
 
-    private void onTimeout(Pending operation) {
-        if (target == operation.target) {
-            target = (target + 1) % servers;
+    private void onConnection(ConnectionNotice notice) {
+        routing.onConnection(notice);
+        if (!notice.isOpen()) {
+            for (Pending operation : List.copyOf(pending.values())) {
+                if (operation.isInFlight && operation.target == notice.replica()) {
+                    retryOrAbandon(operation, "connection closed");
+                }
+            }
+            adminClient.onLost(notice.replica());
         }
+    }
+
+    private void onTimeout(Pending operation) {
+        if (routing.onTimeout(services, operation.target)) {
+            adminClient.onLost(operation.target);
+        }
+        retryOrAbandon(operation, "no answer in time");
+    }
+
+    private void retryOrAbandon(Pending operation, String reason) {
         if (mayRetry(operation)) {
             send(operation);
         } else {
-            abandon(operation, "no answer in time");
+            operation.alarm.cancel();
+            abandon(operation, reason);
         }
     }
 
@@ -124,7 +143,8 @@ final class Client implements Guest {
 
     private void send(Pending operation) {
         boolean toAnyReplica = operation.operation.isReadOnly() && policy.readsFromAnyReplica();
-        operation.target = toAnyReplica ? (services.id() + operation.attempt) % servers : target;
+        operation.target = toAnyReplica ? routing.replicaAfter(operation.target) : routing.leader();
+        operation.isInFlight = true;
         operation.attempt++;
         services.send(
                 operation.target,
@@ -142,7 +162,8 @@ final class Client implements Guest {
         private final long id;
         private final KeyValueOperation operation;
         private final Alarm alarm;
-        private int target;
+        private int target = Failover.NONE;
+        private boolean isInFlight;
         private int attempt;
         /** Whether the latest attempt followed a leader hint without a delay. */
         private boolean followsHint;

@@ -5,9 +5,11 @@ import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
@@ -130,7 +132,11 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
     public Node client(O options, Cluster cluster, NodeContext context) {
         Client.Policy policy = new Client.Policy(
                 clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options), maxOutstanding(options));
-        return Hosting.node(services -> new Client(services, policy, cluster.replicas()));
+        Routing routing = RuntimeFeature.SHARED_FAILOVER.isIn(context)
+                ? new Routing(
+                        Failover.of(cluster, context.id(), context.id() % cluster.replicas()), electionTimeout(options))
+                : new LegacyRouting(cluster.replicas(), context.id());
+        return Hosting.node(services -> new Client(services, policy, routing));
     }
 
     @Override

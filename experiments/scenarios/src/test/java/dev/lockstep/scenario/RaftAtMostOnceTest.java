@@ -38,10 +38,10 @@ class RaftAtMostOnceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void operationsAfterACrashGoToALiveMemberAtOnce(int groups) {
+    void operationsAfterAnExitGoToALiveMemberAtOnce(int groups) {
         RunResult result = run("""
                 workload: {openLoop: {rate: 30, stop: 7s}}
-                faults: [{crash: {node: %d, at: 2s, lasts: 2s}}]
+                faults: [{kill: {node: %d, at: 2s, lasts: 2s}}]
                 """.formatted(3 * groups - 1), groups);
 
         assertThat(result.operations().succeeded())
@@ -50,7 +50,7 @@ class RaftAtMostOnceTest {
     }
 
     @Test
-    void aCrashAbandonsTheWriteInFlightAndRepeatsTheRead() {
+    void anExitAbandonsTheWriteInFlightAndRepeatsTheRead() {
         RunResult result = run("""
                 workload:
                   script:
@@ -58,7 +58,7 @@ class RaftAtMostOnceTest {
                     - {at: 2s, client: 1, kind: GET}
                 faults:
                   - pause: {node: 1, at: 1900ms, lasts: 1s}
-                  - crash: {node: 1, at: 2100ms}
+                  - kill: {node: 1, at: 2100ms}
                 """);
 
         assertThat(result.operations().abandoned()).isEqualTo(1);
@@ -85,9 +85,9 @@ class RaftAtMostOnceTest {
         RunResult result = run("""
                 workload: {script: [{at: 2500ms, client: 1, kind: PUT, value: a}]}
                 faults:
-                  - crash: {node: 0, at: 2s, lasts: 1s}
-                  - crash: {node: 1, at: 2s, lasts: 1s}
-                  - crash: {node: 2, at: 2s, lasts: 1s}
+                  - kill: {node: 0, at: 2s, lasts: 1s}
+                  - kill: {node: 1, at: 2s, lasts: 1s}
+                  - kill: {node: 2, at: 2s, lasts: 1s}
                 """);
 
         assertThat(result.operations().succeeded()).isEqualTo(1);

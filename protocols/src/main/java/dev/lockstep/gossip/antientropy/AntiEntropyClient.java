@@ -1,8 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
-import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
-import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
@@ -13,21 +11,24 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Purpose;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.ClientEvent.Failed;
 import dev.lockstep.protocol.ClientEvent.Succeeded;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
-import dev.lockstep.protocol.LocalReplicas;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * A client that sends all requests to one replica, initially one in its own region if there is any. A write that
- * times out is abandoned instead of retried, because it may have been applied. With failover, a timeout switches the
- * client to another replica, where it retries its reads as far as a {@link RequestWindow} allows.
+ * times out is abandoned instead of retried, because it may have been applied. With {@link Failover}, a timeout or an
+ * exit switches the client to another replica, where it retries its reads as far as a {@link RequestWindow} allows.
  */
 final class AntiEntropyClient implements Node {
 
@@ -42,9 +43,10 @@ final class AntiEntropyClient implements Node {
     private final boolean failsOver;
     private final Allowance allowance;
     private final RequestWindow window;
-    private final LocalReplicas local;
-    private final int home;
-    private int replica;
+    private final Failover failover;
+
+    /** Before revision 7, a client forgets which replicas have failed, and so never returns. */
+    private final boolean isLegacy;
 
     /** The number of retries in the current period, which lasts one timeout. */
     private int retries;
@@ -64,16 +66,17 @@ final class AntiEntropyClient implements Node {
         this.timeoutNanos = options.answerTimeout().toNanos();
         this.replicas = cluster.replicas();
         this.failsOver = failsOver;
-        this.local = cluster.places().localReplicas();
-        this.home = local.homeOf(context.id(), any -> true, (context.id() - replicas) % replicas);
-        this.replica = home;
+        this.failover = Failover.of(cluster, context.id(), (context.id() - replicas) % replicas);
+        this.isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(context);
         this.allowance = Allowance.of(context, cluster);
         this.window = new RequestWindow(allowance, timeoutNanos);
     }
 
     @Override
     public void start(NodeContext context) {
-        // idle until the workload invokes an operation
+        if (failsOver && !isLegacy) {
+            context.emit(new ConnectionNotice.Subscribed());
+        }
     }
 
     @Override
@@ -82,14 +85,33 @@ final class AntiEntropyClient implements Node {
             invoke(context, invoke);
         } else if (message instanceof Answer answer) {
             onResponse(context, from, answer);
+        } else if (message instanceof ConnectionNotice notice) {
+            onConnection(context, notice);
         }
+    }
+
+    private void onConnection(NodeContext context, ConnectionNotice notice) {
+        failover.onReconnection(notice);
+        if (notice.isOpen()) {
+            failover.returnHome();
+            return;
+        }
+        leave(context, notice.replica());
+        for (Pending lost : List.copyOf(pending.values())) {
+            if (lost.replica == notice.replica()) {
+                pending.remove(lost.request.operationId());
+                deferOrAbandon(context, lost.request, "connection closed");
+            }
+        }
+        retryDeferred(context);
     }
 
     private void onResponse(NodeContext context, int from, Answer answer) {
         Pending ended = pending.remove(answer.operationId());
-        hasResponded |= from == replica;
+        hasResponded |= from == failover.server();
         allowance.recordResponse(answer.outcome().sizeBytes());
         if (ended != null && ended.replica == from) {
+            failover.onResponse(from);
             adjustWindow(context, ended);
         }
         if (ended != null || deferred.remove(answer.operationId()) != null) {
@@ -117,40 +139,39 @@ final class AntiEntropyClient implements Node {
         pending.remove(expired.request.operationId());
         adjustWindow(context, expired);
         window.enforce();
-        int before = replica;
-        if (failsOver && expired.replica == replica) {
-            failOver(context);
+        if (failsOver) {
+            if (!isLegacy) {
+                failover.onTimeout(expired.replica, timeoutNanos, context::emit);
+            }
+            leave(context, expired.replica);
         }
-        checkFailover(before, expired.replica);
-        if (failsOver && expired.request.operation().isReadOnly()) {
-            deferred.put(expired.request.operationId(), expired.request);
-        } else {
-            context.emit(new Abandoned(expired.request.operationId(), "no answer"));
-        }
+        deferOrAbandon(context, expired.request, "no answer");
         retryDeferred(context);
+    }
+
+    private void deferOrAbandon(NodeContext context, Ask request, String reason) {
+        if (failsOver && request.operation().isReadOnly()) {
+            deferred.put(request.operationId(), request);
+        } else {
+            context.emit(new Abandoned(request.operationId(), reason));
+        }
     }
 
     /**
      * Moves to the next replica. Under heavy load, a search begins at a random one: otherwise the clients of a replica would
      * move together, and overload each replica in turn.
      */
-    private void failOver(NodeContext context) {
-        boolean scatters = hasResponded && replicas > 2 && allowance.isExceededBy(pending.size());
-        replica = scatters
-                ? (replica + (int) context.drawBetween(Draw.FAILOVER, 1, replicas)) % replicas
-                : nextReplica(context.id());
+    private void leave(NodeContext context, int failed) {
+        if (failed != failover.server()) {
+            return;
+        }
+        if (hasResponded && replicas > 2 && allowance.isExceededBy(pending.size())) {
+            int random = (failed + (int) context.drawBetween(Draw.FAILOVER, 1, replicas)) % replicas;
+            failover.use(failover.isUsable(random) ? random : failover.after(random));
+        } else {
+            failover.leave(failed);
+        }
         hasResponded = false;
-    }
-
-    /** Makes two passes over the ids, each beginning at home: one for the local replicas, and one for the rest. */
-    private int nextReplica(int client) {
-        boolean wantsLocal = local.isLocal(client, replica);
-        int next = replica;
-        do {
-            next = (next + 1) % replicas;
-            wantsLocal ^= next == home;
-        } while (local.isLocal(client, next) != wantsLocal);
-        return next;
     }
 
     private void adjustWindow(NodeContext context, Pending ended) {
@@ -171,15 +192,6 @@ final class AntiEntropyClient implements Node {
         }
     }
 
-    private void checkFailover(int before, int unresponsive) {
-        if (failsOver && replicas > 1) {
-            check(replica != unresponsive, "a client with failover leaves an unresponsive replica");
-            check(replica == before || before == unresponsive, "a client leaves only an unresponsive replica");
-        } else {
-            checkEqual(replica, before, "a client without failover stays with its replica");
-        }
-    }
-
     private void invoke(NodeContext context, Invoke invoke) {
         if (!(invoke.operation() instanceof KeyValueOperation operation)) {
             context.emit(new Failed(invoke.operationId(), "only operations on keys are known"));
@@ -193,6 +205,7 @@ final class AntiEntropyClient implements Node {
     }
 
     private void send(NodeContext context, Ask request) {
+        int replica = failover.server();
         pending.put(
                 request.operationId(),
                 new Pending(request, replica, context.monotonicNanos() + timeoutNanos, pending.size()));

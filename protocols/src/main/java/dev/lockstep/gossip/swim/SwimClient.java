@@ -35,7 +35,9 @@ final class SwimClient implements Node {
 
     @Override
     public void start(NodeContext context) {
-        publisher.start(context);
+        if (userEvents.enabled()) {
+            publisher.start(context);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.lockstep.raft.client;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.AdministrationEvent;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.raft.ClientMessage.ActionDone;
 import dev.lockstep.raft.ClientMessage.ActionElsewhere;
 import dev.lockstep.raft.ClientMessage.ActionRefused;
@@ -21,20 +22,23 @@ import org.jspecify.annotations.Nullable;
  * second action must be able to learn that it was rejected because of the first.
  *
  * <p>The leader replies when it starts an action, and again when the action ends. In between, the client polls it once
- * per retry timeout. If the leader is silent for a retry timeout, the client starts a {@link LeaderSearch}. Actions
- * need no session, because each names a target state and is therefore idempotent. Actions that are pending when the
+ * per retry timeout. If the leader is silent for a retry timeout, or not usable by the client's {@link Failover}, the
+ * client starts a {@link LeaderSearch}. Actions need no session, because each names a target state and is therefore idempotent. Actions that are pending when the
  * client crashes are lost, and never complete in its history.
  */
 final class AdministrativeRequests {
 
-    private final int servers;
+    private final ClientSetup setup;
+    private final Failover failover;
     private final long retryNanos;
     private final long searchNanos;
     private final long giveUpNanos;
     private final List<PendingAction> pendingActions = new ArrayList<>();
 
-    AdministrativeRequests(RaftOptions options, int servers) {
-        this.servers = servers;
+    AdministrativeRequests(ClientSetup setup) {
+        RaftOptions options = setup.options();
+        this.setup = setup;
+        failover = setup.failover();
         retryNanos = options.retryTimeout().toNanos();
         searchNanos = options.searchInterval().toNanos();
         giveUpNanos = options.giveUpAfter().toNanos();
@@ -48,6 +52,7 @@ final class AdministrativeRequests {
             pendingActions.add(pending);
             pending.search.begin(context, first);
             send(context, pending, first, retryNanos);
+            pending.trustsTarget = true;
             setTimer(context);
         } else {
             context.emit(new AdministrationEvent.Refused(
@@ -56,6 +61,7 @@ final class AdministrativeRequests {
     }
 
     void onReply(NodeContext context, int from, ActionReply reply) {
+        failover.onResponse(from);
         PendingAction pending = find(reply.requestId());
         if (pending == null) {
             return;
@@ -69,11 +75,25 @@ final class AdministrativeRequests {
             pending.lastProgressNanos = context.monotonicNanos();
             pending.isInProgress = true;
             pending.deadlineNanos = pending.lastProgressNanos + retryNanos;
+            pending.trustsTarget = true;
             pending.search.found();
+            if (!setup.options().requests().forwarding() && !failover.isUsable(failover.server())) {
+                failover.use(from);
+            }
         } else if (reply instanceof ActionElsewhere rejection && (from == pending.target || !pending.isInProgress)) {
             onRedirect(context, pending, rejection);
         }
         setTimer(context);
+    }
+
+    /** Stops waiting for a server that has exited, or that an operation has found silent. */
+    void followFailover(NodeContext context) {
+        for (PendingAction pending : pendingActions) {
+            if (pending.trustsTarget && !failover.isUsable(pending.target)) {
+                probeNext(context, pending);
+                setTimer(context);
+            }
+        }
     }
 
     /** Retries each overdue action, at the same or the next server, or abandons it. */
@@ -116,12 +136,22 @@ final class AdministrativeRequests {
             pending.isInProgress = false;
             send(context, pending, pending.target, retryNanos);
         } else {
-            send(context, pending, pending.search.next(), searchNanos);
+            if (pending.trustsTarget) {
+                setup.onSilent(pending.target);
+            }
+            probeNext(context, pending);
         }
+    }
+
+    private void probeNext(NodeContext context, PendingAction pending) {
+        pending.isInProgress = false;
+        pending.trustsTarget = false;
+        send(context, pending, pending.search.next(), searchNanos);
     }
 
     private void onRedirect(NodeContext context, PendingAction pending, ActionElsewhere rejection) {
         pending.isInProgress = false;
+        pending.trustsTarget = false;
         long now = context.monotonicNanos();
         if (pending.search.shouldFollow(rejection.term(), rejection.leaderHint(), now)) {
             send(context, pending, rejection.leaderHint(), searchNanos);
@@ -169,7 +199,7 @@ final class AdministrativeRequests {
     private final class PendingAction {
 
         final ActionRequest request;
-        final LeaderSearch search = new LeaderSearch(servers, retryNanos);
+        final LeaderSearch search = new LeaderSearch(setup.servers(), retryNanos);
         int target;
 
         /** When the action started, or when the leader last reported it in progress. */
@@ -177,6 +207,9 @@ final class AdministrativeRequests {
 
         /** Whether the target reported the action in progress in reply to the last request. */
         boolean isInProgress;
+
+        /** Whether the target is the presumed leader, which gets a whole retry timeout to reply. */
+        boolean trustsTarget;
 
         /** When to retry if no reply arrives. */
         long deadlineNanos;

@@ -5,6 +5,7 @@ import static dev.lockstep.raft.RaftMessage.NOBODY;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.ClientMessage.ReadinessCheck;
@@ -15,7 +16,6 @@ import dev.lockstep.raft.RaftTimer;
 import dev.lockstep.raft.RequestOptions;
 import dev.lockstep.raft.client.PendingOperations.Pending;
 import dev.lockstep.raft.client.RequestChannel.RequestFactory;
-import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +35,13 @@ final class AtMostOnceChannel implements ClientChannel {
     private final long retryNanos;
     private final long lifetimeNanos;
 
-    /** The servers whose process is down. */
-    private final BitSet closed = new BitSet();
+    /** A server that rejected a request or was silent is suspected, until no other is left. */
+    private final Failover failover;
 
-    /** The servers that rejected a request or were silent. They are tried again when no other is left. */
-    private final BitSet avoided = new BitSet();
+    private final HandshakeBackoff handshakes;
+    private final boolean isLegacy;
 
     private PendingOperations pending = new PendingOperations();
-    private int target;
     private int handshakeTarget;
     private boolean isOpening;
 
@@ -54,13 +53,15 @@ final class AtMostOnceChannel implements ClientChannel {
     private long lastResponseNanos;
     private boolean timerSet;
 
-    AtMostOnceChannel(RaftOptions options, int servers, int home, RaftTimer timer, RequestFactory requests) {
-        this.options = options;
+    AtMostOnceChannel(ClientSetup setup, RaftTimer timer, RequestFactory requests) {
+        options = setup.options();
         this.requests = requests;
         this.timer = timer;
-        this.servers = servers;
-        this.home = home;
-        target = home;
+        servers = setup.servers();
+        failover = setup.failover();
+        home = failover.home();
+        handshakes = new HandshakeBackoff(setup);
+        isLegacy = setup.isLegacy();
         retryNanos = options.retryTimeout().toNanos();
         // The margin lets a member that is up report its own timeout first.
         long limitNanos = options.requests().timeout().toNanos() + retryNanos;
@@ -75,12 +76,13 @@ final class AtMostOnceChannel implements ClientChannel {
 
     @Override
     public int target() {
-        return target;
+        return failover.server();
     }
 
     @Override
     public void open(NodeContext context) {
         isOpening = true;
+        handshakes.begin(context);
         sendHandshake(context);
         setTimer(context);
     }
@@ -94,7 +96,11 @@ final class AtMostOnceChannel implements ClientChannel {
     @Override
     public void add(NodeContext context, Invoke invoke) {
         send(context, pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos()));
-        if (!timerSet) {
+        if (isOpening && pending.size() == 1 && !isLegacy) {
+            handshakeTarget = target();
+            nextAttemptNanos = handshakes.earliestRepeatNanos();
+            setTimer(context);
+        } else if (!timerSet) {
             setTimer(context);
         }
     }
@@ -111,7 +117,7 @@ final class AtMostOnceChannel implements ClientChannel {
 
     @Override
     public void recordResponse(NodeContext context, int from) {
-        if (from == target) {
+        if (from == target()) {
             lastResponseNanos = context.monotonicNanos();
         }
     }
@@ -135,9 +141,9 @@ final class AtMostOnceChannel implements ClientChannel {
         if (isOpening) {
             isOpening = false;
             sendDeferred(context);
-        } else if (server == home && target != home && !closed.get(home)) {
-            avoided.clear();
-            target = home;
+        } else if (server == home && target() != home && !failover.isClosed(home)) {
+            failover.clearSuspicions();
+            failover.use(home);
             isDisconnected = false;
             sendDeferred(context);
         }
@@ -156,11 +162,11 @@ final class AtMostOnceChannel implements ClientChannel {
     @Override
     public void onConnection(NodeContext context, ConnectionNotice notice) {
         int server = notice.replica();
-        closed.set(server, !notice.isOpen());
+        failover.onNotice(notice);
         if (!notice.isOpen()) {
             onClosed(context, server);
         }
-        if (isDisconnected || closed.get(target)) {
+        if (isDisconnected || failover.isClosed(target())) {
             chooseTarget(context);
         }
         sendDeferred(context);
@@ -190,7 +196,7 @@ final class AtMostOnceChannel implements ClientChannel {
             if (isOpening) {
                 sendHandshake(context);
             } else if (isDisconnected) {
-                avoided.clear();
+                failover.clearSuspicions();
                 chooseTarget(context);
                 sendDeferred(context);
             }
@@ -201,8 +207,8 @@ final class AtMostOnceChannel implements ClientChannel {
     private void abandonOverdue(NodeContext context) {
         Pending oldest = pending.oldest();
         while (oldest != null && context.monotonicNanos() - oldest.invokedNanos >= lifetimeNanos) {
-            if (oldest.server == target && lastResponseNanos < oldest.sentNanos) {
-                avoid(context, target);
+            if (oldest.server == target() && lastResponseNanos < oldest.sentNanos) {
+                avoid(context, target());
             }
             pending.remove(oldest);
             abandon(context, oldest, "no answer in time");
@@ -217,8 +223,8 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     private void avoid(NodeContext context, int server) {
-        avoided.set(server);
-        if (server == target && !isDisconnected) {
+        failover.suspect(server);
+        if (server == target() && !isDisconnected) {
             chooseTarget(context);
             setTimer(context);
         }
@@ -226,17 +232,13 @@ final class AtMostOnceChannel implements ClientChannel {
 
     /** Chooses a usable server at random, so that the clients of a lost member spread over the others. */
     private void chooseTarget(NodeContext context) {
-        int first = (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers);
-        for (int i = 0; i < servers; i++) {
-            int server = (first + i) % servers;
-            if (options.isEndpoint(server) && !closed.get(server) && !avoided.get(server)) {
-                target = server;
-                isDisconnected = false;
-                return;
-            }
+        int server = failover.nearest((int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers));
+        isDisconnected = server == Failover.NONE;
+        if (isDisconnected) {
+            nextAttemptNanos = context.monotonicNanos() + retryNanos;
+        } else {
+            failover.use(server);
         }
-        isDisconnected = true;
-        nextAttemptNanos = context.monotonicNanos() + retryNanos;
     }
 
     /** Sends the handshake, which is idempotent, to each server in turn. */
@@ -248,7 +250,7 @@ final class AtMostOnceChannel implements ClientChannel {
         do {
             handshakeTarget = (handshakeTarget + 1) % servers;
         } while (!options.isEndpoint(handshakeTarget));
-        nextAttemptNanos = context.monotonicNanos() + options.searchInterval().toNanos();
+        nextAttemptNanos = handshakes.onSent(context, pending.isEmpty());
     }
 
     private void sendDeferred(NodeContext context) {
@@ -267,10 +269,11 @@ final class AtMostOnceChannel implements ClientChannel {
             return;
         }
         long now = context.monotonicNanos();
+        int target = target();
         pending.sent(operation, now);
         operation.server = target;
         context.send(target, requests.request(operation, pending.firstUnanswered()));
-        if (target != home && !closed.get(home) && now >= nextCheckNanos) {
+        if (target != home && !failover.isClosed(home) && now >= nextCheckNanos) {
             nextCheckNanos = now + retryNanos;
             context.send(home, new ReadinessCheck(timer == RaftTimer.READ_RETRY));
         }

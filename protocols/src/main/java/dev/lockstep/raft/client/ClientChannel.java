@@ -59,8 +59,11 @@ sealed interface ClientChannel permits RequestChannel, AtMostOnceChannel {
     /** Handles the rejection of an operation that a server has not processed. */
     default void onNotServing(NodeContext context, int from, long sequence) {}
 
-    /** Handles the end or the restart of a server's process. */
-    default void onConnection(NodeContext context, ConnectionNotice notice) {}
+    /** Handles the exit or the restart of a server's process. */
+    void onConnection(NodeContext context, ConnectionNotice notice);
+
+    /** Acts on what the client has learned about the servers. Called after each callback. */
+    default void followFailover(NodeContext context) {}
 
     /** Asserts the invariants that hold between callbacks. */
     default void checkState() {}

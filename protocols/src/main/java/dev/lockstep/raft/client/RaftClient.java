@@ -6,12 +6,15 @@ import dev.lockstep.flow.Allowance;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.LocalReplicas;
 import dev.lockstep.raft.ClientMessage.ActionReply;
 import dev.lockstep.raft.ClientMessage.Answer;
 import dev.lockstep.raft.ClientMessage.ClientReply;
@@ -48,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * sequence number, and the lowest sequence number that has no response yet.
  *
  * <p>Reads that bypass the log need no session, and use a separate {@link ClientChannel}.
- * {@link AdministrativeRequests} handles administrative actions.
+ * {@link AdministrativeRequests} handles administrative actions. All three share one {@link Failover}.
  */
 public final class RaftClient implements Node {
 
@@ -60,6 +63,8 @@ public final class RaftClient implements Node {
     private final ClientChannel reads;
     private final AdministrativeRequests administration;
     private final SessionOptions sessions;
+    private final Failover failover;
+    private final boolean isLegacy;
 
     /** The member that this client is attached to, or {@link RaftMessage#NOBODY}. */
     private final int member;
@@ -82,13 +87,16 @@ public final class RaftClient implements Node {
         readMode = options.reads().mode();
         member = options.requests().forwarding() ? homeServer(options, cluster, id, id - servers) : NOBODY;
 
-        commands = channel(member, Allowance.of(context, cluster), RaftTimer.RETRY, new Commands());
+        isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(context);
+        failover = newFailover(cluster);
+
+        commands = channel(setup(cluster), member, context, RaftTimer.RETRY, new Commands());
         int home = member == NOBODY && readMode.isAtAnyServer() ? homeServer(options, cluster, id, id) : member;
-        reads = channel(home, Allowance.of(context, cluster), RaftTimer.READ_RETRY, new ReadRequests());
+        reads = channel(setup(cluster), home, context, RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
         }
-        administration = new AdministrativeRequests(options, servers);
+        administration = new AdministrativeRequests(setup(cluster));
         sessions = options.sessions();
     }
 
@@ -99,16 +107,25 @@ public final class RaftClient implements Node {
                 .homeOf(client, options::isEndpoint, options.endpoint(n, cluster.replicas()));
     }
 
+    private Failover newFailover(Cluster cluster) {
+        LocalReplicas local = isLegacy ? LocalReplicas.NONE : cluster.places().localReplicas();
+        return new Failover(servers, Math.max(0, member), options::isEndpoint, server -> local.isLocal(id, server));
+    }
+
+    private ClientSetup setup(Cluster cluster) {
+        return new ClientSetup(options, cluster, isLegacy ? newFailover(cluster) : failover, isLegacy);
+    }
+
     private ClientChannel channel(
-            int home, Allowance allowance, RaftTimer timer, RequestChannel.RequestFactory requests) {
+            ClientSetup setup, int home, NodeContext context, RaftTimer timer, RequestChannel.RequestFactory requests) {
         return options.requests().atMostOnce()
-                ? new AtMostOnceChannel(options, servers, home, timer, requests)
-                : new RequestChannel(options, servers, home, allowance, timer, requests);
+                ? new AtMostOnceChannel(setup, timer, requests)
+                : new RequestChannel(setup, home, Allowance.of(context, setup.cluster()), timer, requests);
     }
 
     @Override
     public void start(NodeContext context) {
-        if (options.requests().atMostOnce()) {
+        if (!isLegacy || options.requests().atMostOnce()) {
             context.emit(new ConnectionNotice.Subscribed());
         }
         nonce = context.draw(RaftPurpose.CLIENT_NONCE);
@@ -121,6 +138,7 @@ public final class RaftClient implements Node {
                                 0,
                                 servers - options.witnesses().size()),
                         servers);
+        failover.use(first);
         commands.startWith(first);
         if (!readMode.isAtAnyServer()) {
             reads.startWith(first);
@@ -160,7 +178,7 @@ public final class RaftClient implements Node {
         } else if (message instanceof ClientReply reply) {
             onSessionReply(context, from, reply);
         }
-        checkState();
+        finishCallback(context);
     }
 
     private void onSessionReply(NodeContext context, int from, ClientReply reply) {
@@ -185,10 +203,13 @@ public final class RaftClient implements Node {
         } else {
             (timer == RaftTimer.RETRY ? commands : reads).onTimeout(context);
         }
-        checkState();
+        finishCallback(context);
     }
 
-    private void checkState() {
+    private void finishCallback(NodeContext context) {
+        commands.followFailover(context);
+        reads.followFailover(context);
+        administration.followFailover(context);
         commands.checkState();
         reads.checkState();
     }

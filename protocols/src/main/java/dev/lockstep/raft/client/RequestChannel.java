@@ -8,6 +8,8 @@ import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.RaftEvent;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A channel targets either the leader or a fixed home server. A leader channel follows leader hints. A home channel
  * fails over when the home server does not respond, periodically sends it a duplicate of a request, and fails back when
  * it responds.
+ *
+ * <p>The channels of a client share a {@link Failover}. A channel does not wait for a server that has exited or that
+ * another has found silent, and it moves to the server that another has found.
  */
 final class RequestChannel implements ClientChannel {
 
@@ -36,7 +41,13 @@ final class RequestChannel implements ClientChannel {
     private final RaftTimer timer;
     private final LeaderSearch search;
     private final int home;
-    private final RaftOptions routing;
+    private final ClientSetup setup;
+    private final Failover failover;
+
+    /** Whether this channel goes to the same server as the commands, unlike follower reads. */
+    private final boolean sharesServer;
+
+    private final HandshakeBackoff handshakes;
     private final Backoff backoff;
     private final Allowance allowance;
     private final RequestWindow window;
@@ -46,6 +57,9 @@ final class RequestChannel implements ClientChannel {
 
     private PendingOperations pending = new PendingOperations();
     private int target;
+
+    /** The server of the {@link #failover} when this channel last read or set it. */
+    private int sharedServer;
 
     /** The server to which the operations in flight were sent, unless it has rejected one. */
     private int loadedServer = NOBODY;
@@ -60,22 +74,30 @@ final class RequestChannel implements ClientChannel {
     private boolean searching;
     private long searchDeadlineNanos;
     private long lastResponseNanos;
+
+    /** After a retry, when the target will have been silent for too long. */
+    private long silenceDeadlineNanos = Long.MAX_VALUE;
+
     private long triedHomeNanos;
     private boolean timerSet;
 
     /** Creates a channel to server {@code home}, or to the leader if that is {@link RaftMessage#NOBODY}. */
-    RequestChannel(
-            RaftOptions options, int servers, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
+    RequestChannel(ClientSetup setup, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
+        RaftOptions options = setup.options();
+        this.setup = setup;
         this.requests = requests;
         this.timer = timer;
         this.home = home;
         this.allowance = allowance;
-        routing = options;
+        failover = setup.failover();
+        sharesServer = home == NOBODY || options.requests().forwarding();
+        sharedServer = failover.server();
+        handshakes = new HandshakeBackoff(setup);
         backoff = new Backoff(options);
         retryNanos = options.retryTimeout().toNanos();
         window = new RequestWindow(
                 allowance, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
-        search = new LeaderSearch(servers, retryNanos);
+        search = new LeaderSearch(setup.servers(), retryNanos);
         searchNanos = options.searchInterval().toNanos();
         giveUpNanos = options.giveUpAfter().toNanos();
     }
@@ -94,6 +116,7 @@ final class RequestChannel implements ClientChannel {
     @Override
     public void startWith(int server) {
         target = server;
+        sharedServer = failover.server();
     }
 
     @Override
@@ -104,6 +127,7 @@ final class RequestChannel implements ClientChannel {
     @Override
     public void open(NodeContext context) {
         searching = true;
+        handshakes.begin(context);
         search.begin(context, target);
         probe(context);
     }
@@ -112,9 +136,55 @@ final class RequestChannel implements ClientChannel {
     public void add(NodeContext context, Invoke invoke) {
         pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos());
         allowance.recordRequest(invoke.operation().sizeBytes());
+        if (pending.size() == 1 && !setup.isLegacy()) {
+            wake(context);
+        }
         sendDeferred(context);
         if (!timerSet) {
             setTimer(context);
+        }
+    }
+
+    /** Catches up with what an idle channel has put off: its handshake, or the search for a usable server. */
+    private void wake(NodeContext context) {
+        if (!searching && !failover.isUsable(target)) {
+            startSearch(context);
+            probeNext(context);
+        } else if (searching && requests.handshake() != null) {
+            searchDeadlineNanos = handshakes.earliestRepeatNanos();
+            if (context.monotonicNanos() >= searchDeadlineNanos) {
+                target = failover.isUsable(sharedServer) ? sharedServer : target;
+                probe(context);
+            }
+            setTimer(context);
+        }
+    }
+
+    @Override
+    public void followFailover(NodeContext context) {
+        if (sharesServer && sharedServer != failover.server()) {
+            sharedServer = failover.server();
+            if (requests.handshake() != null) {
+                target = sharedServer;
+                probe(context);
+            } else if (searching || target != sharedServer) {
+                search.found();
+                searching = false;
+                switchTo(context, sharedServer);
+            }
+        }
+        if (!searching && failover.isClosed(target) && !pending.isEmpty()) {
+            window.enforce();
+            startSearch(context);
+            probeNext(context);
+        }
+    }
+
+    @Override
+    public void onConnection(NodeContext context, ConnectionNotice notice) {
+        failover.onNotice(notice);
+        if (!notice.isOpen() && notice.replica() == loadedServer) {
+            loadedServer = NOBODY;
         }
     }
 
@@ -130,8 +200,10 @@ final class RequestChannel implements ClientChannel {
 
     @Override
     public void recordResponse(NodeContext context, int from) {
+        failover.onResponse(from);
         if (from == target) {
             lastResponseNanos = context.monotonicNanos();
+            silenceDeadlineNanos = Long.MAX_VALUE;
         }
     }
 
@@ -179,10 +251,14 @@ final class RequestChannel implements ClientChannel {
         search.found();
         if (searching) {
             searching = false;
-            switchTo(context, routing.isEndpoint(server) ? server : target);
+            switchTo(context, setup.options().isEndpoint(server) ? server : target);
         } else if (server == home) {
             target = home;
             loadedServer = home;
+        }
+        if (sharesServer && server == target) {
+            sharedServer = server;
+            failover.use(server);
         }
     }
 
@@ -195,7 +271,8 @@ final class RequestChannel implements ClientChannel {
             return;
         }
         if (home == NOBODY && search.shouldFollow(term, leaderHint, context.monotonicNanos())) {
-            if (searching) {
+            if (searching || !failover.isUsable(leaderHint)) {
+                startSearch(context);
                 target = leaderHint;
                 probe(context);
             } else {
@@ -223,6 +300,8 @@ final class RequestChannel implements ClientChannel {
             if (context.monotonicNanos() >= searchDeadlineNanos) {
                 probeNext(context);
             }
+        } else if (context.monotonicNanos() >= silenceDeadlineNanos && pending.inFlight() > 0) {
+            leaveSilentTarget(context);
         } else {
             retryOverdue(context);
             sendDeferred(context);
@@ -259,8 +338,7 @@ final class RequestChannel implements ClientChannel {
                 && !searching
                 && giveUpNanos <= backoff.timeoutNanos()
                 && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context)) {
-            startSearch(context);
-            probeNext(context);
+            leaveSilentTarget(context);
         }
     }
 
@@ -279,9 +357,9 @@ final class RequestChannel implements ClientChannel {
         }
         backoff.onRetry(context);
         window.enforce();
-        if (lastResponseNanos < overdue.sentNanos) {
-            startSearch(context);
-            probeNext(context);
+        // A closed loop sends its next operation at the very time of the last response.
+        if (lastResponseNanos < overdue.sentNanos || (lastResponseNanos == overdue.sentNanos && !setup.isLegacy())) {
+            leaveSilentTarget(context);
             return;
         }
         while (overdue != null && now - overdue.sentNanos >= timeoutNanos) {
@@ -289,9 +367,26 @@ final class RequestChannel implements ClientChannel {
                 pending.sent(overdue, now);
             } else {
                 send(context, overdue);
+                limitSilence(timeoutNanos);
             }
             overdue = pending.leastRecentlySent();
         }
+    }
+
+    /**
+     * A server may have failed just after its last response, so a retry does not get a second timeout. The search
+     * interval is the margin for a server that responds to each retry, and otherwise not at all.
+     */
+    private void limitSilence(long timeoutNanos) {
+        if (!setup.isLegacy()) {
+            silenceDeadlineNanos = lastResponseNanos + timeoutNanos + searchNanos;
+        }
+    }
+
+    private void leaveSilentTarget(NodeContext context) {
+        setup.onSilent(target);
+        startSearch(context);
+        probeNext(context);
     }
 
     /** Returns whether an overdue operation is part of a large backlog that the server is completing in order. */
@@ -315,9 +410,10 @@ final class RequestChannel implements ClientChannel {
     }
 
     private void probeNext(NodeContext context) {
+        int closed = 0;
         do {
             target = search.next();
-        } while (!routing.isEndpoint(target));
+        } while (!setup.options().isEndpoint(target) || (failover.isClosed(target) && ++closed < setup.servers()));
         probe(context);
     }
 
@@ -334,7 +430,8 @@ final class RequestChannel implements ClientChannel {
         } else {
             searching = false;
         }
-        searchDeadlineNanos = context.monotonicNanos() + searchNanos;
+        searchDeadlineNanos =
+                handshake == null ? context.monotonicNanos() + searchNanos : handshakes.onSent(context, oldest == null);
         setTimer(context);
     }
 
@@ -355,6 +452,7 @@ final class RequestChannel implements ClientChannel {
     /** Makes a server the target, and sends it the pending operations, unless many of them wait in its inbox already. */
     private void switchTo(NodeContext context, int server) {
         target = server;
+        silenceDeadlineNanos = Long.MAX_VALUE;
         if (server != loadedServer) {
             Pending oldest = pending.oldest();
             window.leaderChanged(oldest == null ? 0 : context.monotonicNanos() - oldest.invokedNanos);
@@ -370,7 +468,10 @@ final class RequestChannel implements ClientChannel {
     /** Sends deferred operations in order, as far as the window allows. */
     private void sendDeferred(NodeContext context) {
         while (!searching && pending.inFlight() < pending.size() && window.admits(pending.inFlight())) {
-            loadedServer = pending.inFlight() == 0 ? target : loadedServer;
+            if (pending.inFlight() == 0) {
+                loadedServer = target;
+                silenceDeadlineNanos = Long.MAX_VALUE;
+            }
             send(context, pending.oldestDeferred());
         }
     }
@@ -396,7 +497,7 @@ final class RequestChannel implements ClientChannel {
         if (searching) {
             deadline = searchDeadlineNanos;
         } else if (leastRecentlySent != null) {
-            deadline = leastRecentlySent.sentNanos + backoff.timeoutNanos();
+            deadline = Math.min(silenceDeadlineNanos, leastRecentlySent.sentNanos + backoff.timeoutNanos());
         }
         Pending oldest = pending.oldest();
         if (giveUpNanos > 0 && oldest != null) {

@@ -1,31 +1,54 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.fault.NodeInterceptors;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.PartitionedObserver;
+import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ConnectionNotice;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a {@link ConnectionNotice} to the subscribed clients of a group when one of its replicas ends or restarts. */
+/**
+ * Models the connections between the subscribed clients of a group and its replicas, and reports them by
+ * {@link ConnectionNotice}s.
+ *
+ * <p>A connection closes when the replica's process exits, or when a crashed replica restarts and resets it. That takes
+ * the network's delay. It opens a round trip after the replica is running and reachable. A crash is silent.
+ */
 final class ConnectionNotifier implements PartitionedObserver {
 
+    /** How often a notice is tried again while it cannot get through: the minimum retransmission timeout of Linux. */
+    private static final long RETRY_NANOS = 200_000_000;
+
     private final GroupIds ids;
+    private final ModeledNetwork network;
+    private final NodeInterceptors interceptors;
+    private final boolean isLegacy;
     private final List<Group> groups;
+
+    /** By node id. Partitions may run concurrently, so each client has its own state. */
+    private final @Nullable Subscriber[] subscribers;
+
     private @Nullable IntFunction<Host> hostOfClient;
 
-    ConnectionNotifier(GroupIds ids) {
+    ConnectionNotifier(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors, int revision) {
         this.ids = ids;
-        this.groups = Stream.generate(() -> new Group(new BitSet(), new BitSet()))
-                .limit(ids.groups())
-                .toList();
+        this.network = network;
+        this.interceptors = interceptors;
+        this.isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(revision);
+        this.groups = Stream.generate(Group::new).limit(ids.groups()).toList();
+        this.subscribers = new Subscriber[ids.all().size()];
+        interceptors.onKill(this::expectExit);
     }
 
     /** Sets the host of each client, by node id. Called before the run begins. */
@@ -35,41 +58,158 @@ final class ConnectionNotifier implements PartitionedObserver {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ConnectionNotice.Subscribed.class, NodeLifecycle.Crashed.class, NodeLifecycle.Started.class);
+        return List.of(ConnectionNotice.Subscribed.class, ConnectionNotice.Reconnect.class, NodeLifecycle.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        Group group = groups.get(ids.groupOf(node));
-        int local = ids.within(node);
         if (event instanceof ConnectionNotice.Subscribed) {
-            group.subscribers().set(local);
-            group.down().stream().forEach(replica -> send(timeNanos, node, new ConnectionNotice(replica, false)));
-        } else if (!ids.all().isClient(node) && group.down().get(local) == (event instanceof NodeLifecycle.Started)) {
-            group.down().flip(local);
-            ConnectionNotice notice = new ConnectionNotice(local, !group.down().get(local));
-            group.subscribers().stream()
-                    .forEach(client -> send(timeNanos, ids.inRun(ids.groupOf(node), client), notice));
+            Subscriber subscriber = new Subscriber(node, hostOf(node));
+            subscribers[node] = subscriber;
+            subscriber.group.down.stream().forEach(replica -> subscriber.report(timeNanos, replica));
+        } else if (event instanceof ConnectionNotice.Reconnect reconnect) {
+            Objects.requireNonNull(subscribers[node])
+                    .reportLater(timeNanos, reconnect.waitNanos(), reconnect.replica());
+        } else if (ids.all().isReplica(node)) {
+            onLifecycle(timeNanos, node, event);
         }
     }
 
-    private void send(long timeNanos, int client, ConnectionNotice notice) {
-        Objects.requireNonNull(hostOfClient).apply(client).schedule(timeNanos, new Delivery(client, notice));
+    private void onLifecycle(long timeNanos, int node, ProtocolEvent event) {
+        Group group = groups.get(ids.groupOf(node));
+        int replica = ids.within(node);
+        if (NodeLifecycle.endsByItself(event)) {
+            expectExit(node);
+        } else if (event instanceof NodeLifecycle.Paused || event instanceof NodeLifecycle.Resumed) {
+            group.paused.set(replica, event instanceof NodeLifecycle.Paused);
+        } else if (event instanceof NodeLifecycle.Crashed && !group.down.get(replica)) {
+            group.down.set(replica);
+            group.exited.set(replica, group.exiting.get(replica));
+            group.exiting.clear(replica);
+            group.paused.clear(replica);
+            forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica));
+        } else if (event instanceof NodeLifecycle.Started && group.down.get(replica)) {
+            group.down.clear(replica);
+            boolean resets = !isLegacy && !group.exited.get(replica);
+            forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica, !resets));
+        }
     }
 
-    /** The subscribed clients and the replicas that are down, by their ids within the group. */
-    private record Group(BitSet subscribers, BitSet down) {}
+    /** Records that the next {@link NodeLifecycle.Crashed} of a node ends only its process. */
+    private void expectExit(int node) {
+        if (ids.all().isReplica(node)) {
+            groups.get(ids.groupOf(node)).exiting.set(ids.within(node));
+        }
+    }
 
-    private record Delivery(int client, ConnectionNotice notice) implements HostAction {
+    private void forSubscribers(int replicaNode, Consumer<Subscriber> action) {
+        for (int client = ids.one().replicas(); client < ids.one().size(); client++) {
+            int node = ids.inRun(ids.groupOf(replicaNode), client);
+            Subscriber subscriber = subscribers[node];
+            if (subscriber != null) {
+                // The client may be in another partition. Requesting its host makes the simulation run sequentially.
+                subscriber.host = hostOf(node);
+                action.accept(subscriber);
+            }
+        }
+    }
+
+    private Host hostOf(int client) {
+        return Objects.requireNonNull(hostOfClient).apply(client);
+    }
+
+    /** The replicas of a group, by their ids within it. */
+    private static final class Group {
+        final BitSet down = new BitSet(0);
+        final BitSet paused = new BitSet(0);
+        final BitSet exiting = new BitSet(0);
+
+        /** The replicas that last went down by an exit, and not by a crash. */
+        final BitSet exited = new BitSet(0);
+    }
+
+    private final class Subscriber {
+        final int node;
+        final Group group;
+        Host host;
+
+        /** The replicas for which a retry is scheduled. */
+        private final BitSet retrying = new BitSet(0);
+
+        Subscriber(int node, Host host) {
+            this.node = node;
+            this.host = host;
+            group = groups.get(ids.groupOf(node));
+        }
+
+        /** Sends the current state of a replica, unless it has crashed. */
+        void report(long nowNanos, int replica) {
+            if (!group.down.get(replica) || group.exited.get(replica) || isLegacy) {
+                report(nowNanos, replica, !group.down.get(replica));
+            }
+        }
+
+        void report(long nowNanos, int replica, boolean isOpen) {
+            ConnectionNotice notice = new ConnectionNotice(replica, isOpen);
+            if (isLegacy) {
+                // Before revision 7, a crash is reported too, without delay and across partitions.
+                schedule(nowNanos, 0, isOpen ? "opens" : "closes", at -> at.input(node, notice));
+                return;
+            }
+            double delayNanos = delayNanos(notice);
+            if (delayNanos < Double.POSITIVE_INFINITY) {
+                schedule(nowNanos, (long) delayNanos, isOpen ? "opens" : "closes", at -> deliver(at, notice));
+            } else if (!retrying.get(replica)) {
+                retrying.set(replica);
+                reportLater(nowNanos, RETRY_NANOS, replica);
+            }
+        }
+
+        void reportLater(long nowNanos, long waitNanos, int replica) {
+            schedule(nowNanos, waitNanos, "is retried", at -> {
+                retrying.clear(replica);
+                report(at.nowNanos(), replica);
+            });
+        }
+
+        private double delayNanos(ConnectionNotice notice) {
+            int peer = ids.inRun(ids.groupOf(node), notice.replica());
+            if (!notice.isOpen()) {
+                return network.expectedDelayNanos(peer, node);
+            }
+            return group.paused.get(notice.replica()) || interceptors.isStalled(peer)
+                    ? Double.POSITIVE_INFINITY
+                    : network.expectedDelayNanos(node, peer) + network.expectedDelayNanos(peer, node);
+        }
+
+        /** Delivers a notice. The replica may have changed its state meanwhile, and notices can overtake each other. */
+        private void deliver(Host at, ConnectionNotice notice) {
+            boolean isUp = !group.down.get(notice.replica());
+            if (isUp || !notice.isOpen()) {
+                at.input(node, notice);
+            }
+            if (isUp && !notice.isOpen()) {
+                report(at.nowNanos(), notice.replica());
+            }
+        }
+
+        private void schedule(long nowNanos, long delayNanos, String verb, HostAction action) {
+            if (delayNanos < Long.MAX_VALUE - nowNanos) {
+                host.schedule(nowNanos + delayNanos, new Step(node, verb, action));
+            }
+        }
+    }
+
+    private record Step(int client, String verb, HostAction action) implements HostAction {
 
         @Override
         public void run(Host host) {
-            host.input(client, notice);
+            action.run(host);
         }
 
         @Override
         public String describe() {
-            return "connection of client " + client + (notice.isOpen() ? " opens" : " closes");
+            return "connection of client " + client + " " + verb;
         }
     }
 }

@@ -150,7 +150,6 @@ final class RunComponents implements CheckedRun {
         if (scenario.shuffleTies() && RuntimeFeature.LOAD_FROM_BOOT.isIn(scenario.effectiveRevision())) {
             workload.refillAtBoot();
         }
-        this.connections = new ConnectionNotifier(GroupIds.of(scenario.groups(), cluster));
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
         this.network = new ModeledNetwork(
@@ -161,6 +160,8 @@ final class RunComponents implements CheckedRun {
                 scenario.effectiveRevision(),
                 Connections.of(Protocols.named(scenario.protocol()), scenario.options()));
         network.setTransportUse(FaultTransports.of(scenario));
+        this.connections = new ConnectionNotifier(
+                GroupIds.of(scenario.groups(), cluster), network, interceptors, scenario.effectiveRevision());
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
         this.measurements = new RunMeasurements(this, measureFrom, loadEnd());
