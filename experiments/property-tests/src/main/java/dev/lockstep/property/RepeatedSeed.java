@@ -3,8 +3,10 @@ package dev.lockstep.property;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Scenario;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Notices that a property repeats a seed without a fixed runtime revision. jqwik stores a sample as a seed and an index, and neither
@@ -12,8 +14,8 @@ import java.util.Set;
  */
 final class RepeatedSeed {
 
-    /** The last revision whose failure reports do not name it. */
-    private static final int UNRECORDED_REVISION = 5;
+    /** The oldest revision that is tried for a sample whose report is missing or names none. */
+    private static final int OLDEST_REPEATED = 5;
 
     /** Regenerates a stored sample. jqwik's API does not show that there is one. */
     private static final String REGENERATOR = "net.jqwik.engine.execution.GenerationInfo";
@@ -33,12 +35,17 @@ final class RepeatedSeed {
         });
     }
 
-    /** Returns the earlier revision in which the property's stored sample may have failed, if it has such a sample. */
-    Optional<Integer> earlierRevision(String property, String seed) {
-        return isStored
-                ? Optional.of(FailureReport.savedRevision(property, seed).orElse(UNRECORDED_REVISION))
-                        .filter(revision -> revision < RuntimeRevision.LATEST && existsIn(revision))
-                : Optional.empty();
+    /** Returns the earlier revisions in which the property's stored sample may have failed, the latest first. */
+    List<Integer> earlierRevisions(String property, String seed) {
+        if (!isStored) {
+            return List.of();
+        }
+        Stream<Integer> candidates = FailureReport.savedRevision(property, seed)
+                .map(Stream::of)
+                .orElseGet(() -> Stream.iterate(RuntimeRevision.LATEST, one -> one >= OLDEST_REPEATED, one -> one - 1));
+        return candidates
+                .filter(revision -> revision < RuntimeRevision.LATEST && existsIn(revision))
+                .toList();
     }
 
     private boolean existsIn(int revision) {
@@ -52,7 +59,8 @@ final class RepeatedSeed {
         return !unpinned.isEmpty() && hasFixedSeed && !isStored
                 ? Optional.of(
                         "note: if the seed is from an earlier release, its runs were not repeated: add that release's"
-                                + " revision to @Simulated, such as set = \"runtimeRevision=5\"")
+                                + " revision to @Simulated, such as set = \"runtimeRevision="
+                                + (RuntimeRevision.LATEST - 1) + "\"")
                 : Optional.empty();
     }
 }

@@ -73,7 +73,7 @@ final class RunningProperty {
     PropertyExecutionResult repeat(PropertyExecutor property, int earlier) {
         revision = earlier;
         print(name + ": repeating with runtimeRevision=" + revision
-                + ", because jqwik's stored sample may be from that release. A sample of an older one is not repeated."
+                + ", because jqwik's stored sample may be from that release."
                 + " To discard the sample, delete jqwik's database.");
         return property.execute();
     }

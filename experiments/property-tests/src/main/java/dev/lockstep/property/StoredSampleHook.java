@@ -32,12 +32,15 @@ public final class StoredSampleHook implements AroundPropertyHook {
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor executor) {
         RunningProperty property = RunningProperty.current();
         PropertyExecutionResult result = executor.execute();
-        if (property == null || result.status() != PropertyExecutionResult.Status.SUCCESSFUL) {
+        if (property == null || result.seed().isEmpty()) {
             return result;
         }
-        return result.seed()
-                .flatMap(seed -> property.repeatedSeed().earlierRevision(property.name(), seed))
-                .map(revision -> property.repeat(executor, revision))
-                .orElse(result);
+        for (int revision : property.repeatedSeed()
+                .earlierRevisions(property.name(), result.seed().get())) {
+            if (result.status() == PropertyExecutionResult.Status.SUCCESSFUL) {
+                result = property.repeat(executor, revision);
+            }
+        }
+        return result;
     }
 }

@@ -77,6 +77,16 @@ class StoredSampleTest {
     }
 
     @Test
+    void aSampleWithoutAReportIsAlsoRepeatedInTheRevisionsAfterTheOldest() throws IOException {
+        Files.write(database(), Resources.toByteArray(Resources.getResource("released/jqwik-database-72a7814")));
+
+        PropertyRun run = run(scenario -> scenario.effectiveRevision() == 6);
+
+        assertThat(run.failure()).isPresent();
+        assertThat(run.printed()).contains("with runtimeRevision=6").doesNotContain(REPEATING);
+    }
+
+    @Test
     void aSampleOfThisReleaseIsNotRepeatedInAnEarlierRevision() {
         assertThat(run(scenario -> true).failure()).isPresent();
 
