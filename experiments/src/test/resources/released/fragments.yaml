@@ -12,6 +12,8 @@ systems:
       - {options: {giveUpAfter: 800ms}}
       - {options: {quiescence: {enabled: true}}}
       - {options: {snapshots: {everyEntries: 20, trailingEntries: 2, chunkBytes: 1000}}}
+      - {options: {snapshots: {everyEntries: 50, timesLastSnapshot: 0}}, preload: {size: 200MB}}
+      - {options: {snapshots: {everyEntries: 30, incremental: true}}}
       - {options: {replication: {batchDelay: 2ms}}}
       - {options: {witnesses: [2]}}
       - {preload: {size: 3MB}}
@@ -44,6 +46,8 @@ systems:
     oneOf: &pbft
       - {options: {optimizations: {readOnly: true}}}
       - {preload: {records: 200}}
+      - {faults: [crash: {node: 0, at: 2s, restartAfter: 1s}], duration: 10s}
+      - {faults: [kill: {node: 1, at: 2s, restartAfter: 500ms}], workload: {openLoop: {rate: 200, operations: {readShare: 0.95}}}}
       - {faults: [byzantine: {node: 0, at: 2s, behaviour: equivocate}]}
       - {faults: [byzantine: {node: 1, at: 2s, lasts: 2s, behaviour: silent}]}
       - {faults: [byzantine: {node: 0, at: 2s, behaviour: structural}]}
@@ -67,6 +71,7 @@ systems:
   - {protocol: rumor, oneOf: *sizes}
   - {protocol: anti-entropy, oneOf: *sizes}
   - {protocol: broadcast, oneOf: *sizes}
+  - {protocol: broadcast, nodes: 40, duration: 12s, oneOf: [{network: {ordering: DATAGRAM, loss: 0.05}}]}
   - {protocol: queue, oneOf: [{options: {capacity: 10, serviceTime: 5ms}}]}
   - protocol: server
     nodes: 1
@@ -88,6 +93,8 @@ parts:
     - {workload: {openLoop: {rate: {spike: {base: 10, peak: 400, at: 2s, lasts: 1s}}}}}
     - {workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}}}}
     - {workload: {openLoop: {start: 4500ms}}}
+    - {workload: {openLoop: {start: 1s, rate: 100}}}
+    - {clients: 60, workload: {openLoop: {rate: 20}}}
     - {workload: {closedLoop: {thinkTime: 50ms}}}
     - {workload: {closedLoop: {start: 0s, outstanding: 2, thinkTime: 200ms}}}
     - {workload: {renewals: {period: 500ms, timeout: 1s}}}
@@ -121,7 +128,9 @@ faults:
   - crash: {node: [0, 1], at: 3s, lasts: 1s, disk: LOSE_UNSYNCED}
   - kill: {node: any, at: 2s, lasts: 200ms, every: 1s, times: 2}
   - kill: {machine: 1, at: 2s, lasts: 1s}
+  - kill: {node: leader, at: 3s}
   - stop: {node: leader, at: 3s, restartAfter: 1s}
+  - stop: {node: 0, at: 2s, restartAfter: 2s}
   - rollingRestart: {at: 1s, downtime: 500ms, gap: 0s}
   - rollingRestart: {at: 2s, downtime: 100ms, gap: 200ms}
   - reboot: {node: 0, at: 3s, takes: 200ms}

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives generated scenarios to an earlier release and to this code, which must agree if it uses that release's revision. */
 @Tag("slow")
@@ -51,7 +54,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("releases")
 @EnabledIfSystemProperty(named = "releases", matches = ".+", disabledReason = ".ci/run releases builds them")
 @ParameterizedClass
-@CsvSource({"df2b22c, 1, 4", "72a7814, 5, 5"})
+@MethodSource("releases")
 class ReleaseOracleTest {
     private static final String REVISION = "runtimeRevision";
     private static final int RECORDED_RUNS = 40;
@@ -78,6 +81,12 @@ class ReleaseOracleTest {
         this.commit = commit;
         this.firstRevision = firstRevision;
         this.latestRevision = latestRevision;
+    }
+
+    /** The property {@code release} selects one of them. */
+    static Stream<Arguments> releases() {
+        return Stream.of(Arguments.of("df2b22c", 1, 4), Arguments.of("72a7814", 5, 5), Arguments.of("97b98fb04", 6, 6))
+                .filter(one -> String.valueOf(one.get()[0]).startsWith(System.getProperty("release", "")));
     }
 
     @BeforeAll
@@ -134,6 +143,29 @@ class ReleaseOracleTest {
     }
 
     @Test
+    void aGenerousBoundThatAHealthyRunMetIsStillMet() throws Exception {
+        forScenarios(100, (scenario, seed) -> {
+            String command = "sweep " + save(seed, GenerousBounds.withoutFaults(scenario)) + " --seeds " + seed;
+            if (release.execute(command + " --out sweep-" + seed).exitCode() != 0) {
+                return Optional.empty();
+            }
+            String bounds = GenerousBounds.options(
+                    runs(directory.resolve("sweep-" + seed)).get(0));
+            if (bounds.isEmpty() || release.execute(command + bounds).exitCode() != 0) {
+                return Optional.empty();
+            }
+            return Optional.of(() -> {
+                for (String revision : List.of(" --set " + REVISION + "=" + latestRevision, "")) {
+                    Outcome now = current.execute(command + bounds + revision + " --json");
+                    assertThat(now.exitCode())
+                            .as("%s%s: %s", bounds, revision, now.err())
+                            .isZero();
+                }
+            });
+        });
+    }
+
+    @Test
     void aBuiltInScenarioWithARevisionGivesTheRunOfItsRelease() throws IOException {
         for (String name : List.of(
                 "raft-across-regions",
@@ -166,13 +198,16 @@ class ReleaseOracleTest {
             }
             List<String> expected = fingerprints(out);
             return Optional.of(() -> {
-                // the second interruption is of a directory that this code has written to
-                for (int rows : new int[] {(int) (seed % 3), 3}) {
+                // the later interruptions are of a directory that this code has written to, and the last keeps no row
+                Set<Object> metrics = new HashSet<>();
+                for (int rows : new int[] {(int) (seed % 3), 3, 0}) {
                     interrupt(out, rows);
                     Outcome now = current.execute(command);
                     assertThat(now.exitCode()).as(now.err()).isEqualTo(before.exitCode());
                     assertThat(fingerprints(out)).isEqualTo(expected);
+                    metrics.add(runs(out).stream().map(StoredRun::figures).toList());
                 }
+                assertThat(metrics).as("the metrics of all rows").hasSize(1);
             });
         });
     }
@@ -332,9 +367,11 @@ class ReleaseOracleTest {
     }
 
     private static List<String> fingerprints(Path sweep) {
-        return StoredSweep.read(sweep).readRuns(sweep).stream()
-                .map(StoredRun::fingerprint)
-                .toList();
+        return runs(sweep).stream().map(StoredRun::fingerprint).toList();
+    }
+
+    private static List<StoredRun> runs(Path sweep) {
+        return StoredSweep.read(sweep).readRuns(sweep);
     }
 
     private static void interrupt(Path sweep, int rows) throws IOException {
