@@ -80,26 +80,25 @@ class SecondReleaseFilesTest {
 
     @Test
     void aSweepResumesAfterEachRewordingOfItsDescription() throws IOException {
-        edit("sweep/runs.jsonl", text -> text.lines().limit(3).collect(Collectors.joining("\n", "", "\n")));
         for (String word : List.of("brief", "quick")) {
             edit("small.yaml", text -> text.replaceAll("description: .*", "description: " + word));
-            assertThat(resume()).startsWith("0").contains("note: lockstep earlier ran 3");
+            assertThat(resume()).startsWith("0").contains("note: lockstep earlier ran 4");
         }
-        assertThat(runs("sweep"))
-                .extracting(StoredRun::lockstepVersion)
-                .containsExactly(EARLIER, EARLIER, EARLIER, LockstepVersion.current());
+        assertThat(runs("sweep")).extracting(StoredRun::lockstepVersion).containsOnly(EARLIER);
     }
 
     @Test
-    void theNewRowsOfAResumedSweepCoverWholeRunsToo() throws IOException {
-        StoredRun released = runs("sweep").get(3);
+    void allRowsOfAResumedSweepAreMeasuredInTheWindowAndKeepTheirRevision() throws IOException {
         edit("sweep/runs.jsonl", text -> text.lines().limit(3).collect(Collectors.joining("\n", "", "\n")));
 
-        assertThat(resume()).startsWith("0").containsOnlyOnce("cover whole runs");
-        for (String name : List.of("latencyMeanMillis", "operationsPerSecond", "messagesPerOperation")) {
-            assertThat(runs("sweep").get(3).figures())
-                    .containsEntry(name, released.figures().get(name));
-        }
+        assertThat(resume()).startsWith("0").contains("repeating    3 runs", "9d9fac087b091e47");
+
+        assertThat(runs("sweep")).extracting(StoredRun::lockstepVersion).containsOnly(LockstepVersion.current());
+        assertThat(Files.readAllLines(directory.resolve("sweep/runs.jsonl")))
+                .hasSize(4)
+                .allSatisfy(row -> assertThat(row).contains("\"runtimeRevision\":1", "\"window\""));
+        assertThat(StoredSweep.read(directory.resolve("sweep")).predatesWindow())
+                .isFalse();
     }
 
     @Test

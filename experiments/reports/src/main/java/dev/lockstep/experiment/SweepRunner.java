@@ -16,6 +16,7 @@ import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.DirectoryLock;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
@@ -150,7 +151,7 @@ final class SweepRunner {
             thread.submit(() -> collector
                     .fits()
                     .runAfter(
-                            execute(output, sink),
+                            execute(output, collector.fits(), sink),
                             setup.directory,
                             setup.isResumed,
                             System.err::println,
@@ -162,14 +163,13 @@ final class SweepRunner {
         }
     }
 
-    private SweepResult execute(SweepOutput output, SweepSink sink) {
+    private SweepResult execute(SweepOutput output, FitSweep fits, SweepSink sink) {
         Path directory = setup.directory;
         if (directory == null) {
             return execution.run(sink);
         }
-        try (SweepFolder files = setup.isResumed
-                ? SweepFolder.resume(directory, execution.plan())
-                : SweepFolder.create(directory, execution.plan())) {
+        try (DirectoryLock lock = DirectoryLock.acquire(directory);
+                SweepFolder files = fits.open(lock, setup.isResumed, System.err::println)) {
             SweepResult result = execution.run(files.saving(execution, setup.isResumed, System.err::println, sink));
             files.finish(result, output.columns());
             execution.versionNotes().forEach(System.err::println);

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -212,6 +214,16 @@ public final class MetricRegistry {
     /** Returns all metrics, with the common ones first. */
     public List<Metric> all() {
         return List.copyOf(byName.values());
+    }
+
+    /** Returns the nonzero {@link Metric#revision} of each metric, by name. */
+    @Internal
+    public SortedMap<String, Integer> revisions() {
+        SortedMap<String, Integer> revisions = new TreeMap<>();
+        all().stream()
+                .filter(metric -> metric.revision() > 0)
+                .forEach(metric -> revisions.put(metric.name(), metric.revision()));
+        return revisions;
     }
 
     /** Returns the metrics that are not common to all protocols. */

@@ -36,6 +36,12 @@ public final class LockstepVersion {
         return property("commit");
     }
 
+    /** Returns whether a version names its commit. All builds without Git share one that does not. */
+    @Internal
+    public static boolean namesCommit(String version) {
+        return !version.contains("+unknown");
+    }
+
     /** Returns whether the build had uncommitted changes. */
     public static boolean isChanged() {
         return Boolean.parseBoolean(property("changed"));

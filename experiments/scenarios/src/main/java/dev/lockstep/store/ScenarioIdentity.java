@@ -34,9 +34,9 @@ public final class ScenarioIdentity {
                 : identity;
     }
 
-    /** Normalizes a scenario written by {@code version} for comparison with one written by {@code otherVersion}. */
-    public static JsonNode of(JsonNode scenario, String version, String otherVersion) {
-        return version.equals(otherVersion) ? of(scenario) : acrossVersions(scenario);
+    /** Normalizes a scenario for comparison with one that the same version or another has written. */
+    public static JsonNode of(JsonNode scenario, boolean isSameVersion) {
+        return isSameVersion ? of(scenario) : acrossVersions(scenario);
     }
 
     /** Returns a copy in which each {@code auto} field is replaced with the default of older versions. */

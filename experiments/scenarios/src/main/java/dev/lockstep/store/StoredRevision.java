@@ -17,10 +17,10 @@ public final class StoredRevision {
     private static final String FIELD = ScenarioTree.REVISION;
 
     /** The last revision that runs without threads did not store. */
-    private static final int LAST_UNSTORED = 4;
+    public static final int LAST_UNSTORED = 4;
 
     /** The last revision that sweeps, explorations and baselines did not store. */
-    private static final int LAST_IMPLIED = 5;
+    public static final int LAST_IMPLIED = 5;
 
     private StoredRevision() {}
 
@@ -29,10 +29,7 @@ public final class StoredRevision {
         if (lockstepVersion.matches(".*\\+(5e15499|8bb952b|dc2fe39).*")) {
             return RuntimeRevision.FIRST;
         }
-        if (lockstepVersion.contains("+df2b22c")) {
-            return LAST_UNSTORED;
-        }
-        return lockstepVersion.startsWith(LockstepVersion.current()) ? RuntimeRevision.LATEST : LAST_IMPLIED;
+        return lockstepVersion.contains("+df2b22c") ? LAST_UNSTORED : LAST_IMPLIED;
     }
 
     /** Returns the revision that a stored scenario names, or else the one that its release implies. */

@@ -12,6 +12,7 @@ import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,17 +72,17 @@ public final class MergeCommand extends Subcommand {
         }
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
-            SweepExecution execution = shards.execution();
-            List<String> unknown =
-                    SweepMetrics.unknown(measures, execution.plan().metrics());
-            if (!unknown.isEmpty() && execution.plan().choice().experiment() == null) {
+            SweepPlan plan = shards.plan();
+            List<String> unknown = SweepMetrics.unknown(measures, plan.metrics());
+            if (!unknown.isEmpty() && plan.choice().experiment() == null) {
                 throw new InvalidInputException(unknown.get(0));
             }
             List<String> texts = thresholds.texts().isEmpty() ? ShardThresholds.read(folders) : thresholds.texts();
-            Thresholds bounds = Thresholds.parse(texts, execution.plan().metrics());
+            Thresholds bounds = Thresholds.parse(texts, plan.metrics());
             session.claimOutput(out);
+            SweepExecution execution = shards.execution(out, session::status);
             return new SweepSession(session, execution, new GridOutput(execution, measures), bounds, out)
-                    .run(execution.plan().name());
+                    .run(plan.name());
         }
     }
 }

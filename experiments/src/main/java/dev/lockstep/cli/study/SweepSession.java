@@ -136,7 +136,7 @@ final class SweepSession {
             if (folder == null) {
                 return run(run -> follow(run, recorder, progress), progress);
             }
-            try (SweepFolder files = SweepFolder.open(session.outputLock(folder), execution.plan(), isResumed)) {
+            try (SweepFolder files = fits.open(session.outputLock(folder), isResumed, session::status)) {
                 SweepSink sink =
                         files.saving(execution, isResumed, session::status, run -> follow(run, recorder, progress));
                 ShardThresholds.write(

@@ -36,14 +36,16 @@ public final class Precision implements CellStopping {
     private final String text;
     private final ThresholdMeasure measure;
     private final boolean isRelative;
-    private final int seeds;
+    private final double maxHalfWidth;
+    private final SweepPlan plan;
     private final List<Progress> cells;
 
     private Precision(String text, ThresholdMeasure measure, double maxHalfWidth, boolean isRelative, SweepPlan plan) {
         this.text = text;
         this.measure = measure;
         this.isRelative = isRelative;
-        this.seeds = plan.seeds().count();
+        this.maxHalfWidth = maxHalfWidth;
+        this.plan = plan;
         this.cells = plan.cells().stream()
                 .map(cell -> new Progress(cell, new SequentialInterval(maxHalfWidth, isRelative)))
                 .toList();
@@ -101,6 +103,12 @@ public final class Precision implements CellStopping {
         return cells.get(run.cell().index()).addAndTest(value);
     }
 
+    @Internal
+    @Override
+    public CellStopping restarted() {
+        return new Precision(text, measure, maxHalfWidth, isRelative, plan);
+    }
+
     /** Returns report lines that state which cells reached the target. */
     public List<String> outcome() {
         List<Progress> reached = cells.stream().filter(cell -> cell.isReached).toList();
@@ -126,8 +134,8 @@ public final class Precision implements CellStopping {
 
     private static String range(List<Progress> cells) {
         int min = cells.stream().mapToInt(cell -> cell.runs).min().orElse(0);
-        int maxHalfWidth = cells.stream().mapToInt(cell -> cell.runs).max().orElse(0);
-        return min == maxHalfWidth ? "" + min : min + " to " + maxHalfWidth;
+        int max = cells.stream().mapToInt(cell -> cell.runs).max().orElse(0);
+        return min == max ? "" + min : min + " to " + max;
     }
 
     /** The sampling state of one cell. */
@@ -153,8 +161,8 @@ public final class Precision implements CellStopping {
             if (value != null) {
                 sample.add(value);
             }
-            boolean isNarrow =
-                    (value != null && interval.addAndTest(value.value())) || (runs == seeds && interval.isNarrow());
+            boolean isNarrow = (value != null && interval.addAndTest(value.value()))
+                    || (runs == plan.seeds().count() && interval.isNarrow());
             isReached = isNarrow && !sample.isLowerBound() && sample.unreliable() == null;
             return isReached
                     || (runs >= SequentialInterval.MIN_SAMPLE_SIZE && (interval.count() == 0 || sample.isLowerBound()));

@@ -75,7 +75,7 @@ public final class BaselineRecorder implements SweepSink {
                                 cell.scenario(),
                                 threaded.contains(cell.scenario().protocol())),
                         runs.get(cell.index()),
-                        revisions(cell.scenario()),
+                        MetricRegistry.of(cell.scenario()).revisions(),
                         written.get(cell.scenario().name()))));
         return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty());
     }
@@ -90,14 +90,6 @@ public final class BaselineRecorder implements SweepSink {
                 .filter(Runner::dependsOnJdk)
                 .map(Scenario::protocol)
                 .collect(Collectors.toSet());
-    }
-
-    private static SortedMap<String, Integer> revisions(Scenario scenario) {
-        SortedMap<String, Integer> revisions = new TreeMap<>();
-        MetricRegistry.of(scenario).all().stream()
-                .filter(metric -> metric.revision() > 0)
-                .forEach(metric -> revisions.put(metric.name(), metric.revision()));
-        return revisions;
     }
 
     static BaselineRun of(SweepRun run) {

@@ -23,8 +23,7 @@ final class Redefinitions {
     Redefinitions(StoredSide first, StoredSide other) {
         arm = other.folder().toString();
         usesWholeRuns = first.sweep().predatesWindow() != other.sweep().predatesWindow();
-        isSameVersion = !usesWholeRuns
-                && first.sweep().lockstepVersion().equals(other.sweep().lockstepVersion());
+        isSameVersion = first.sweep().hasReleaseOf(other.sweep());
     }
 
     /** Returns the values of a run of one side, in the definitions that both sides have. */

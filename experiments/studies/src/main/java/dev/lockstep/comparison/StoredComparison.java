@@ -318,13 +318,11 @@ public final class StoredComparison {
             note("the default load that their cells share", sharedLoad(first), sharedLoad(other));
             JsonNode inFirst = first.sweep().scenario();
             JsonNode inOther = other.sweep().scenario();
-            String firstVersion = first.sweep().lockstepVersion();
-            String otherVersion = other.sweep().lockstepVersion();
+            boolean isSameVersion = first.sweep().hasReleaseOf(other.sweep());
             // The defaults of two different protocols would drown out the differences that the user chose.
             List<FieldDifference> differing = inFirst.path("protocol").equals(inOther.path("protocol"))
                     ? FieldDifference.between(
-                            ScenarioIdentity.of(inFirst, firstVersion, otherVersion),
-                            ScenarioIdentity.of(inOther, firstVersion, otherVersion))
+                            ScenarioIdentity.of(inFirst, isSameVersion), ScenarioIdentity.of(inOther, isSameVersion))
                     : FieldDifference.between(inFirst, inOther);
             differing.stream().limit(MAX_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
             if (differing.size() > MAX_NAMED) {

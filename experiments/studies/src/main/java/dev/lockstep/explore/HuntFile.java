@@ -139,10 +139,13 @@ public record HuntFile(
         /** Describes how a later subject differs from this one, or returns empty if they are the same. */
         @Internal
         public Optional<String> changes(String version, Subject now, String versionNow) {
-            List<FieldDifference> fields = new ArrayList<>(
-                    FieldDifference.between(identity(version, versionNow), now.identity(version, versionNow)));
+            // builds without Git share their version, so only the latest revision shows that it is this one
+            boolean isSameVersion = version.equals(versionNow)
+                    && (LockstepVersion.namesCommit(version)
+                            || StoredRevision.of(scenario, version) == RuntimeRevision.LATEST);
+            List<FieldDifference> fields =
+                    new ArrayList<>(FieldDifference.between(identity(isSameVersion), now.identity(isSameVersion)));
             // overrides pin every option, including options that only one of the two versions has
-            boolean isSameVersion = version.equals(versionNow);
             List<String> before = isSameVersion ? pins : pinsKnownTo(now);
             List<String> after = isSameVersion ? now.pins : now.pinsKnownTo(this);
             Stream.of(
@@ -157,9 +160,9 @@ public record HuntFile(
         }
 
         /** Omits the revision across versions, because the findings of shards from different releases can be merged. */
-        private JsonNode identity(String version, String otherVersion) {
-            JsonNode identity = ScenarioIdentity.of(scenario, version, otherVersion);
-            return !version.equals(otherVersion) && identity instanceof ObjectNode fields
+        private JsonNode identity(boolean isSameVersion) {
+            JsonNode identity = ScenarioIdentity.of(scenario, isSameVersion);
+            return !isSameVersion && identity instanceof ObjectNode fields
                     ? fields.without(ScenarioTree.REVISION)
                     : identity;
         }

@@ -17,4 +17,9 @@ public interface CellStopping {
      *     count
      */
     boolean isEnough(SweepRun run);
+
+    /** Returns this rule as it was before the first run. */
+    default CellStopping restarted() {
+        return this;
+    }
 }

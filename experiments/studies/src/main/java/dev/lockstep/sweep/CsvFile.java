@@ -70,9 +70,16 @@ public final class CsvFile implements AutoCloseable {
      * @throws dev.lockstep.data.InvalidInputException if the file cannot be read or written
      */
     static CsvFile append(Path file) {
+        return new CsvFile(file, header(file), RowFile.append(file));
+    }
+
+    /** Returns the names of the columns, or none if the file has no complete line. */
+    static List<String> header(Path file) {
+        if (LineFiles.count(file, 1) == 0) {
+            return List.of();
+        }
         try (MappingIterator<String[]> rows = READER.readValues(file.toFile())) {
-            return new CsvFile(
-                    file, Stream.of(rows.next()).map(CsvCells::decode).toList(), RowFile.append(file));
+            return Stream.of(rows.next()).map(CsvCells::decode).toList();
         } catch (IOException e) {
             throw new InvalidInputException("file=" + file + " cannot be read: " + e.getMessage(), e);
         }

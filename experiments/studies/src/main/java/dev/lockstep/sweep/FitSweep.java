@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.store.DirectoryLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,16 @@ public final class FitSweep {
         return (long) cells.alternatives().size() * best.plan().seeds().count();
     }
 
+    /** Starts or resumes the first sweep in a directory that the caller has locked and will release. */
+    public SweepFolder open(DirectoryLock lock, boolean isResumed, Consumer<String> status) {
+        if (!isResumed) {
+            return SweepFolder.create(lock, best.plan());
+        }
+        boolean lacksRuns =
+                runs() > 0 && !SweepFolder.isFinished(lock.directory().resolve(DIRECTORY));
+        return SweepFolder.resume(lock, best, lacksRuns, status);
+    }
+
     /** Stops both sweeps, from any thread. */
     public void stop() {
         isStopped = true;
@@ -77,9 +88,11 @@ public final class FitSweep {
         if (directory == null) {
             others = execution.run(sink);
         } else {
-            Path own = directory.resolve(DIRECTORY);
-            try (SweepFolder files =
-                    isResumed ? SweepFolder.resume(own, execution.plan()) : SweepFolder.create(own, execution.plan())) {
+            boolean isCurrent = !StoredSweep.read(directory).isOutdated(best.plan());
+            try (DirectoryLock lock = DirectoryLock.acquire(directory.resolve(DIRECTORY));
+                    SweepFolder files = isResumed
+                            ? SweepFolder.resume(lock, execution, isCurrent, status)
+                            : SweepFolder.create(lock, execution.plan())) {
                 others = execution.run(files.saving(execution, isResumed, status, sink));
                 files.finish(others);
             }

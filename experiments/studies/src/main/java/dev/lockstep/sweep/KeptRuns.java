@@ -20,8 +20,8 @@ public interface KeptRuns extends AutoCloseable {
     /** Returns the Lockstep version that executed the run last returned by {@link #next}. */
     String version();
 
-    /** Returns whether a release without the measurement window began the sweep or one of its shards. */
-    boolean predatesWindow();
+    /** Returns the description of the stored sweep, or of one of its shards. All rows have its definitions of the metrics. */
+    StoredSweep sweep();
 
     /** Returns the runs that completed out of order, in no particular order. */
     List<SweepRun> ahead();

@@ -8,7 +8,6 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LatencyOverTime;
 import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.AdministrativeAction;
-import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
@@ -18,7 +17,6 @@ import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +136,7 @@ final class RunCodec {
                     + plan.seedOf(index) + ", but was recorded with another scenario or seed" + otherRelease(object));
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
-        return new SweepRun(index, cell, ended, faults, capsule, worker);
+        return new SweepRun(index, cell, ended, faults, ended.held() ? null : capsule, worker);
     }
 
     /** Adds the lists and maps that rows from earlier releases lack. */
@@ -186,10 +184,7 @@ final class RunCodec {
     }
 
     private boolean reproduces(int index, RunResult stored) {
-        RunResult again = Optional.ofNullable(plan.choice().experiment())
-                .flatMap(Catalog::named)
-                .<RunExecutor>map(ExperimentRun::new)
-                .orElse(RunExecutor.SIMULATED)
+        RunResult again = RunExecutor.of(plan)
                 .carryOut(index, plan.cellOf(index), stored.seed(), 0, ProgressListener.NONE)
                 .result();
         return again.fingerprint().equals(stored.fingerprint()) && again.held() == stored.held();

@@ -1,11 +1,13 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Executes one run of a sweep on the calling thread. */
@@ -39,6 +41,14 @@ interface RunExecutor {
     /** Cancels runs that do not poll their progress listener. */
     default void stop() {
         // Local runs poll it.
+    }
+
+    /** Returns the executor for the runs of a plan that has been read from a directory. */
+    static RunExecutor of(SweepPlan plan) {
+        return Optional.ofNullable(plan.choice().experiment())
+                .flatMap(Catalog::named)
+                .<RunExecutor>map(ExperimentRun::new)
+                .orElse(SIMULATED);
     }
 
     /** Returns an executor that simulates locally, and passes each run to {@code preparation} before it begins. */

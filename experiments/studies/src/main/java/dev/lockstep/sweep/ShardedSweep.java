@@ -11,6 +11,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Merges the shard directories of a sweep, yielding their runs in the order of the unsharded sweep. */
 @Internal
@@ -20,16 +22,17 @@ public final class ShardedSweep implements KeptRuns {
     private static final List<String> PER_SHARD_FIELDS = List.of("shard", "runs");
 
     private final SweepPlan plan;
+    private final Map<Shard, Path> directories;
+    private final Map<Path, StoredSweep> sweeps;
+    private final List<RepeatedRuns> repeated = new ArrayList<>();
     private final List<StoredRowReader> shards = new ArrayList<>();
 
     private int lastShard;
 
-    private ShardedSweep(SweepPlan plan, Map<Shard, Path> directories, KnownHashes known) {
+    private ShardedSweep(SweepPlan plan, Map<Path, StoredSweep> sweeps, Map<Shard, Path> directories) {
         this.plan = plan;
-        directories.forEach((shard, directory) -> {
-            SweepPlan part = plan.part(shard);
-            shards.add(new StoredRowReader(directory, part, part.runs(), known));
-        });
+        this.sweeps = sweeps;
+        this.directories = directories;
     }
 
     /**
@@ -52,34 +55,66 @@ public final class ShardedSweep implements KeptRuns {
             throw new InvalidSweepException(problems);
         }
         Map<Shard, Path> byNumber = sorted(sweeps);
-        // the merged directory must show that its rows have no window
-        StoredSweep first = Collections.max(sweeps.values(), Comparator.comparing(StoredSweep::predatesWindow));
-        SweepPlan plan = first.wholePlan(directories.get(0));
-        String version = first.lockstepVersion();
-        if (sweeps.values().stream().allMatch(sweep -> sweep.lockstepVersion().equals(version))) {
-            return new ShardedSweep(
-                    plan, byNumber, new KnownHashes(version.equals(LockstepVersion.current()) ? null : version));
-        }
-        return new ShardedSweep(plan, byNumber, verifyMixed(plan, byNumber));
+        StoredSweep oldest = Collections.min(sweeps.values(), Comparator.comparing(StoredSweep::defaultRevision));
+        return new ShardedSweep(oldest.wholePlan(directories.get(0)), sweeps, byNumber);
+    }
+
+    /** Returns the plan of the whole sweep. */
+    public SweepPlan plan() {
+        return plan;
     }
 
     /**
-     * Verifies that shards from different releases agree with this release. They are read once in advance, so that a
-     * mismatch is detected before anything is written.
+     * Returns an execution of the whole sweep that only reports stored runs. Unless one release ran all of them, the shards with
+     * outdated metrics are repeated first, and all are read once, so that a mismatch is detected before anything is written.
+     *
+     * @param out the locked output directory, which has the repeated runs until {@link #close}
+     * @throws InvalidInputException if a run does not repeat
      */
-    private static KnownHashes verifyMixed(SweepPlan plan, Map<Shard, Path> directories) {
-        KnownHashes known = new KnownHashes(null);
-        try (ShardedSweep trial = new ShardedSweep(plan, directories, known)) {
-            for (int index = 0; index < trial.count(); index++) {
-                trial.next(index);
+    public SweepExecution execution(Path out, Consumer<String> status) {
+        StoredSweep first = sweeps.values().iterator().next();
+        boolean isOneRelease = sweeps.keySet().stream().allMatch(directory -> isRunBy(first, directory));
+        String version = first.lockstepVersion();
+        KnownHashes known =
+                new KnownHashes(isOneRelease && !version.equals(LockstepVersion.current()) ? version : null);
+        if (!isOneRelease) {
+            directories.replaceAll((shard, directory) -> withCurrentMetrics(shard, directory, out, status));
+            openShards(known);
+            for (int index = 0; index < count(); index++) {
+                next(index);
             }
         }
-        return known;
+        openShards(known);
+        return new SweepExecution(plan, 1, RunExecutor.SIMULATED).goingOnFrom(this);
     }
 
-    /** Returns an execution of the whole sweep that reports the stored runs without executing any. */
-    public SweepExecution execution() {
-        return new SweepExecution(plan, 1, RunExecutor.SIMULATED).goingOnFrom(this);
+    /** A later release may have finished an older shard without recording its definitions, which only the versions show. */
+    private boolean isRunBy(StoredSweep release, Path directory) {
+        StoredSweep shard = Objects.requireNonNull(sweeps.get(directory));
+        String version = release.lockstepVersion();
+        return shard.hasReleaseOf(release)
+                && (shard.metricRevisions() != null
+                        || (LockstepVersion.namesCommit(version)
+                                && shard.readRuns(directory).stream()
+                                        .allMatch(run -> run.lockstepVersion().equals(version))));
+    }
+
+    private Path withCurrentMetrics(Shard shard, Path directory, Path out, Consumer<String> status) {
+        if (!Objects.requireNonNull(sweeps.get(directory)).isOutdated(plan)) {
+            return directory;
+        }
+        RepeatedRuns runs = new RepeatedRuns(directory, out, shard);
+        repeated.add(runs);
+        return runs.run(SweepExecution.onAllCores(plan.part(shard)), status);
+    }
+
+    private void openShards(KnownHashes known) {
+        shards.forEach(StoredRowReader::close);
+        shards.clear();
+        directories.forEach((shard, directory) -> {
+            SweepPlan part = plan.part(shard);
+            shards.add(new StoredRowReader(directory, part, part.runs(), known));
+        });
     }
 
     @Override
@@ -100,8 +135,8 @@ public final class ShardedSweep implements KeptRuns {
     }
 
     @Override
-    public boolean predatesWindow() {
-        return shards.stream().anyMatch(StoredRowReader::predatesWindow);
+    public StoredSweep sweep() {
+        return shards.get(0).sweep();
     }
 
     @Override
@@ -112,6 +147,7 @@ public final class ShardedSweep implements KeptRuns {
     @Override
     public void close() {
         shards.forEach(StoredRowReader::close);
+        repeated.forEach(RepeatedRuns::close);
     }
 
     /** Validates the shards and returns their directories in shard order. */
@@ -122,16 +158,9 @@ public final class ShardedSweep implements KeptRuns {
         sweeps.forEach((directory, sweep) -> {
             List<String> changes = PlanChanges.between(common(first, sweep), common(sweep, first));
             String difference = changes.isEmpty() ? "" : String.join("; ", changes) + releases(sweep, first);
-            set.add(directory, shard(sweep), difference, sweep.complete() ? null : howToFinish(sweep));
+            set.add(directory, shard(sweep), difference, sweep.complete() ? null : "finish it with --resume");
         });
         return set.requireAll();
-    }
-
-    private static String howToFinish(StoredSweep sweep) {
-        return "finish it with --resume"
-                + (sweep.lockstepVersion().equals(LockstepVersion.current())
-                        ? ""
-                        : ", using lockstep " + sweep.lockstepVersion() + ", which started it");
     }
 
     private static String releases(StoredSweep sweep, StoredSweep first) {

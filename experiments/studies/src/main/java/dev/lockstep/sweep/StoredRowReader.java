@@ -84,8 +84,8 @@ final class StoredRowReader implements KeptRuns {
     }
 
     @Override
-    public boolean predatesWindow() {
-        return stored.predatesWindow();
+    public StoredSweep sweep() {
+        return stored;
     }
 
     /** Returns the reproduction file of a failed run, or null if no check failed or the file was deleted. */

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
@@ -15,9 +16,11 @@ import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.ClassHashes;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ProjectPaths;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.store.StoredRevision;
 import dev.lockstep.workload.OpenLoop;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param shard the shard, such as {@code 2/4}; null for an unsharded sweep
  * @param classes internal: the hashes of the classes under test; null for built-in protocols and in older files
  * @param runtimeRevision internal: the revision of the cells that set none; null in older files
+ * @param metricRevisions internal: the nonzero {@link dev.lockstep.protocol.Metric#revision} of each metric in the rows; null
+ *     in older files
  */
 public record StoredSweep(
         String format,
@@ -61,7 +67,8 @@ public record StoredSweep(
         @Internal @Nullable CellChoice choice,
         @Nullable String shard,
         @Internal @Nullable Map<String, String> classes,
-        @Internal @Nullable Integer runtimeRevision) {
+        @Internal @Nullable Integer runtimeRevision,
+        @Internal @Nullable Map<String, Integer> metricRevisions) {
 
     static final FileFormat FORMAT = new FileFormat("lockstep-sweep", 2);
 
@@ -109,6 +116,7 @@ public record StoredSweep(
                 scenario,
                 choice,
                 shard,
+                null,
                 null,
                 null);
     }
@@ -208,7 +216,8 @@ public record StoredSweep(
                 choice,
                 shard,
                 ClassHashes.of(plan.cells().stream().map(Cell::scenario).toList()),
-                plan.base().defaultRevision());
+                plan.base().defaultRevision(),
+                plan.metrics().revisions());
     }
 
     /** Returns the base scenario, with {@code auto} as its workload if a cell has adapted the default. */
@@ -267,14 +276,42 @@ public record StoredSweep(
     /** Returns whether a release without the measurement window began the sweep, so that all rows describe whole runs. */
     @Internal
     public boolean predatesWindow() {
-        return defaultRevision() < FIRST_RELEASE_WITH_WINDOW;
+        return metricRevisions == null && defaultRevision() < FIRST_RELEASE_WITH_WINDOW;
     }
 
-    private int defaultRevision() {
+    /** Returns whether the rows may define a metric of the plan differently than new rows would. */
+    boolean isOutdated(SweepPlan plan) {
+        return !plan.metrics().revisions().equals(metricRevisions);
+    }
+
+    /** Returns whether one release wrote both sweeps, as far as they show. All builds without Git have the same version. */
+    @Internal
+    public boolean hasReleaseOf(StoredSweep other) {
+        if (!lockstepVersion.equals(other.lockstepVersion)) {
+            return false;
+        } else if (metricRevisions == null || other.metricRevisions == null) {
+            return Objects.equals(metricRevisions, other.metricRevisions)
+                    && defaultRevision() == other.defaultRevision();
+        }
+        return Maps.difference(metricRevisions, other.metricRevisions)
+                .entriesDiffering()
+                .isEmpty();
+    }
+
+    int defaultRevision() {
         return runtimeRevision == null ? StoredRevision.impliedBy(lockstepVersion) : runtimeRevision;
     }
 
     StoredSweep with(String version, boolean isComplete) {
+        return with(version, isComplete, defaultRevision(), metricRevisions);
+    }
+
+    /** Returns this description for rows that are copied from another sweep. */
+    StoredSweep measuredAs(StoredSweep other) {
+        return with(other.lockstepVersion, complete, defaultRevision(), other.metricRevisions);
+    }
+
+    private StoredSweep with(String version, boolean isComplete, int revision, @Nullable Map<String, Integer> metrics) {
         return new StoredSweep(
                 format,
                 formatVersion,
@@ -288,7 +325,12 @@ public record StoredSweep(
                 choice,
                 shard,
                 classes,
-                version.equals(lockstepVersion) ? runtimeRevision : Integer.valueOf(defaultRevision()));
+                revision,
+                metrics);
+    }
+
+    void write(Path directory) {
+        AtomicFiles.write(directory.resolve(SweepFolder.SWEEP_JSON), ProjectPaths.json(this, directory));
     }
 
     List<String> changesTo(StoredSweep requested) {
@@ -299,11 +341,12 @@ public record StoredSweep(
     ObjectNode identityAgainst(StoredSweep other) {
         ObjectNode fields = (ObjectNode)
                 LockstepMapper.json().readTree(LockstepMapper.json().write(this));
-        fields.remove(List.of("formatVersion", "lockstepVersion", "complete", ScenarioTree.REVISION));
+        fields.remove(
+                List.of("formatVersion", "lockstepVersion", "complete", "metricRevisions", ScenarioTree.REVISION));
         if (classes == null || other.classes == null) {
             fields.remove("classes");
         }
-        if (lockstepVersion.equals(other.lockstepVersion)) {
+        if (hasReleaseOf(other)) {
             fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
         }
         // earlier releases stored the values of ignored settings
@@ -320,15 +363,14 @@ public record StoredSweep(
                             ? defaultRevision()
                             : Math.min(defaultRevision(), other.defaultRevision()));
         }
-        return fields.set("scenario", ScenarioIdentity.of(base, lockstepVersion, other.lockstepVersion));
+        return fields.set("scenario", ScenarioIdentity.of(base, hasReleaseOf(other)));
     }
 
     @Internal
     public StoredSweep {
         axes = List.copyOf(axes);
         // the current default came with revision 2, but was not stored at first
-        if ((runtimeRevision == null ? StoredRevision.impliedBy(lockstepVersion) : runtimeRevision)
-                > RuntimeRevision.FIRST) {
+        if (runtimeRevision != null && runtimeRevision > RuntimeRevision.FIRST) {
             scenario = ScenarioTree.withExplicitRouting(scenario);
         }
     }
@@ -350,7 +392,24 @@ public record StoredSweep(
                     + " must be the output of 'lockstep sweep --out' or 'lockstep compare --out', but has no "
                     + SweepFolder.SWEEP_JSON);
         }
-        return FORMAT.read(file, firstShard.resolve(SweepFolder.SWEEP_JSON), StoredSweep.class);
+        StoredSweep stored = FORMAT.read(file, firstShard.resolve(SweepFolder.SWEEP_JSON), StoredSweep.class);
+        return stored.runtimeRevision != null
+                ? stored
+                : stored.with(stored.lockstepVersion, stored.complete, stored.revisionOfColumns(directory), null);
+    }
+
+    /** Recognizes a release that did not store its revision by the column with which it continued after those of the first. */
+    private int revisionOfColumns(Path directory) {
+        List<String> columns = CsvFile.header(SweepFolder.runs(directory));
+        int next = columns.indexOf("peakRecoverySeconds") + 1;
+        if (next == 0 || next == columns.size()) {
+            return defaultRevision();
+        }
+        return switch (columns.get(next)) {
+            case "retryAmplification" -> StoredRevision.LAST_IMPLIED;
+            case "controllerOptionChanges" -> StoredRevision.LAST_UNSTORED;
+            default -> RuntimeRevision.FIRST;
+        };
     }
 
     /**

@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +61,7 @@ public final class SweepExecution {
     private final AtomicInteger lastNeeded = new AtomicInteger(Integer.MAX_VALUE);
 
     private volatile boolean isStopped;
+    private volatile @Nullable SweepExecution firstRuns;
     private @Nullable Consumer<String> progressLines;
     private volatile @Nullable ProgressForecast projection;
     private boolean suggestsOptions;
@@ -106,7 +106,33 @@ public final class SweepExecution {
      */
     public void stop() {
         isStopped = true;
+        Optional.ofNullable(firstRuns).ifPresent(SweepExecution::stop);
         executor.stop();
+    }
+
+    /**
+     * Executes the runs before an index on the workers of this execution, which can still be run afterwards.
+     *
+     * @throws CancellationException if this execution is stopped before they have ended
+     */
+    void runFirst(int end, SweepSink sink) {
+        // a method reference does not pass on the stop with which every execution ends
+        SweepExecution first = new SweepExecution(plan, slots, window, executor::carryOut);
+        first.stopping = stopping.restarted();
+        first.progressLines = progressLines;
+        first.lastNeeded.set(end - 1);
+        firstRuns = first;
+        if (!isStopped) {
+            var unused = first.run(sink);
+        }
+        if (isStopped || first.next < end) {
+            throw new CancellationException("interrupted");
+        }
+    }
+
+    /** Returns an execution of a plan that has been read from a directory, with a worker for each core. */
+    static SweepExecution onAllCores(SweepPlan plan) {
+        return new SweepExecution(plan, Runtime.getRuntime().availableProcessors(), RunExecutor.of(plan));
     }
 
     /** Returns an execution of the same plan on remote workers. */
@@ -213,20 +239,24 @@ public final class SweepExecution {
         return stored == null || isNew(run) ? version : stored.version();
     }
 
+    /** Returns the description of the sweep whose stored runs this execution reports. */
+    Optional<StoredSweep> storedSweep() {
+        return Optional.ofNullable(stored).map(KeptRuns::sweep);
+    }
+
     /** Returns a note for each other version whose stored runs are part of the result. Call after {@link #run}. */
     @Internal
     public List<String> versionNotes() {
-        Stream<String> versions = storedRunsByVersion.entrySet().stream()
-                .filter(runs -> !runs.getKey().equals(version))
-                .map(runs -> "note: lockstep " + runs.getKey() + " ran " + runs.getValue()
-                        + " of these runs; its protocols, checks and metric definitions may differ from those of "
-                        + version);
-        return Stream.concat(versions, predatesWindow() ? Stream.of(WholeRuns.NOTE) : Stream.empty())
+        return storedRunsByVersion.entrySet().stream()
+                .filter(runs -> !runs.getKey().equals(version) || hasOutdatedRuns())
+                .map(
+                        runs -> "note: lockstep " + runs.getKey() + " ran " + runs.getValue()
+                                + " of these runs; its protocols, checks and metric definitions may differ from the current ones")
                 .toList();
     }
 
-    private boolean predatesWindow() {
-        return stored != null && stored.predatesWindow();
+    private boolean hasOutdatedRuns() {
+        return stored != null && stored.sweep().isOutdated(plan);
     }
 
     /**
@@ -258,6 +288,10 @@ public final class SweepExecution {
             storedRunsByVersion.merge(stored.version(), 1, Integer::sum);
         }
         firstNew = next;
+        if (next < plan.runs() && !isStopped && hasOutdatedRuns()) {
+            throw new InvalidInputException("--until now requires more runs than this sweep of an earlier release has:"
+                    + " resume it once more to repeat and continue it");
+        }
 
         if (forecasts != null) {
             early.choose(next, plan.concurrentRuns(), forecasts);
@@ -305,8 +339,7 @@ public final class SweepExecution {
     }
 
     /** Reports a run and returns the index of the next one that is needed. */
-    private int report(SweepRun ended, SweepSummary summary, SweepCpuMeter cpu) {
-        SweepRun run = predatesWindow() ? WholeRuns.of(ended) : ended;
+    private int report(SweepRun run, SweepSummary summary, SweepCpuMeter cpu) {
         sink.completed(run);
         summary.add(run);
         cpu.addRun(run.result().cpuSeconds(), isNew(run));

@@ -8,7 +8,6 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.DirectoryLock;
 import dev.lockstep.store.LockstepVersion;
-import dev.lockstep.store.ProjectPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
 
     static final String RUNS_CSV = "runs.csv";
     static final String RUNS_JSONL = "runs.jsonl";
-    private static final String CELLS_CSV = "cells.csv";
+    static final String CELLS_CSV = "cells.csv";
     static final String TIMING_CSV = "timing.csv";
     /** The file that defines the sweep in a directory. */
     @Internal
@@ -82,7 +81,6 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         }
         Path objectsFile = directory.resolve(RUNS_JSONL);
         storedObjects = LineFiles.truncate(objectsFile, plan.runs());
-        // otherwise the file stays as it is, so that its own release can still resume it if the rows are rejected
         if (stored.complete() && storedObjects < plan.runs()) {
             writePlan(false);
         }
@@ -125,10 +123,11 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
 
     /**
      * Resumes the interrupted sweep in a directory, or starts the sweep if the directory has none. The remaining runs use
-     * the runtime revision of the plan, so set it in the scenario to continue the sweep of an earlier release.
+     * the runtime revision of the plan, so set it in the scenario to continue the sweep of an earlier release. If that
+     * release defined the metrics differently, this method first repeats the stored runs and replaces their rows.
      *
-     * @throws InvalidInputException if the directory is in use or contains a different sweep; the message lists the
-     *     differences
+     * @throws InvalidInputException if the directory is in use or contains a different sweep, or if a stored run
+     *     does not repeat; the directory is then unchanged
      */
     public static SweepFolder resume(Path directory, SweepPlan plan) {
         return lockAndOpen(directory, plan, true);
@@ -137,7 +136,9 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     private static SweepFolder lockAndOpen(Path directory, SweepPlan plan, boolean isResumed) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
-            SweepFolder files = open(lock, plan, isResumed);
+            SweepFolder files = isResumed
+                    ? resume(lock, SweepExecution.onAllCores(plan), false, System.err::println)
+                    : create(lock, plan);
             files.ownLock = lock;
             return files;
         } catch (RuntimeException e) {
@@ -146,11 +147,36 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         }
     }
 
-    /** Starts or resumes a sweep in a directory that the caller has locked and will release. */
-    @Internal
-    public static SweepFolder open(DirectoryLock lock, SweepPlan plan, boolean isResumed) {
-        Path directory = lock.directory();
-        return new SweepFolder(isResumed ? requireSame(directory, plan) : requireFree(directory), plan);
+    /** Starts a sweep in a directory that the caller has locked and will release. */
+    static SweepFolder create(DirectoryLock lock, SweepPlan plan) {
+        return new SweepFolder(requireFree(lock.directory()), plan);
+    }
+
+    /**
+     * Resumes a sweep in a directory that the caller has locked and will release. A finished sweep keeps its rows.
+     *
+     * @param meetsNewRuns whether its runs will be reported together with those of another sweep that are measured now
+     */
+    static SweepFolder resume(
+            DirectoryLock lock, SweepExecution execution, boolean meetsNewRuns, Consumer<String> status) {
+        Path directory = requireSame(lock.directory(), execution.plan());
+        if (Files.exists(directory.resolve(SWEEP_JSON))
+                && StoredSweep.read(directory).isOutdated(execution.plan())
+                && (meetsNewRuns || !isFinished(directory))) {
+            RepeatedRuns.inPlace(directory, execution, status);
+        }
+        return new SweepFolder(directory, execution.plan());
+    }
+
+    /** Returns whether a directory has all rows of a sweep. */
+    static boolean isFinished(Path directory) {
+        if (!Files.exists(directory.resolve(SWEEP_JSON))) {
+            return false;
+        }
+        StoredSweep stored = StoredSweep.read(directory);
+        boolean skipsSeeds = stored.choice() != null && stored.choice().until() != null;
+        return stored.complete()
+                && (skipsSeeds || LineFiles.count(directory.resolve(RUNS_JSONL), stored.runs()) == stored.runs());
     }
 
     /**
@@ -184,8 +210,13 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
             execution.goingOnFrom(kept);
             status.accept(
                     "resumed      after " + NumberFormats.counted(kept.count(), "run") + " saved in " + directory);
+        } else {
+            execution.storedSweep().ifPresent(shard -> {
+                stored = stored.measuredAs(shard);
+                writePlan(false);
+            });
         }
-        useVersionsOf(execution);
+        versions = execution::versionOf;
         return new Both(first, this);
     }
 
@@ -202,12 +233,6 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
             first.completed(run);
             second.completed(run);
         }
-    }
-
-    /** Labels each row with the version that executed its run, which for merged shards may not be this one. */
-    @Internal
-    public void useVersionsOf(SweepExecution execution) {
-        versions = execution::versionOf;
     }
 
     /**
@@ -252,12 +277,11 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     }
 
     @Override
-    public void completed(SweepRun ended) {
-        SweepRun run = stored.predatesWindow() ? WholeRuns.of(ended) : ended;
+    public void completed(SweepRun run) {
         int row = rows++;
         String version = row < storedObjects ? kept.version() : versions.apply(run);
         if (row == 0) {
-            stored = stored.with(version, false);
+            stored = stored.with(version, stored.complete());
         }
         if (row >= storedObjects) {
             objects.add(LockstepMapper.json().write(codec.row(run, version)));
@@ -295,7 +319,10 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         // after a power failure, a sweep that is marked complete must have all its rows
         List.of(RUNS_JSONL, RUNS_CSV, TIMING_CSV).forEach(name -> RowFile.sync(directory.resolve(name)));
         journal.finish(result.isComplete());
-        writePlan(result.isComplete());
+        // a finished sweep stays readable for the release that wrote it
+        if (!stored.complete()) {
+            writePlan(result.isComplete());
+        }
     }
 
     @Override
@@ -314,8 +341,7 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     }
 
     private void writePlan(boolean isComplete) {
-        AtomicFiles.write(
-                directory.resolve(SWEEP_JSON),
-                ProjectPaths.json(stored.with(stored.lockstepVersion(), isComplete), directory));
+        stored = stored.with(stored.lockstepVersion(), isComplete);
+        stored.write(directory);
     }
 }

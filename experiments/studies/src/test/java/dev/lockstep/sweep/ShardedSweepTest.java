@@ -45,7 +45,7 @@ class ShardedSweepTest {
                 .mapToObj(number -> keep(sweep().shard(new Shard(number, count)).prepare(), "shard-" + number))
                 .toList();
         try (ShardedSweep merged = ShardedSweep.open(shards.stream().sorted().toList())) {
-            keep(merged.execution(), "merged");
+            keep(merged.execution(folder, line -> {}), "merged");
         }
         for (String file : List.of("runs.csv", "runs.jsonl", "cells.csv", "sweep.json")) {
             assertThat(folder.resolve("merged").resolve(file)).hasSameBinaryContentAs(whole.resolve(file));
@@ -93,7 +93,7 @@ class ShardedSweepTest {
     @Test
     void shardsOfOneEarlierReleaseMergeEvenIfThisOneSimulatesThemDifferently() throws IOException {
         try (ShardedSweep merged = ShardedSweep.open(List.of(ofEarlierRelease(1), ofEarlierRelease(2)))) {
-            Path whole = keep(merged.execution(), "merged");
+            Path whole = keep(merged.execution(folder, line -> {}), "merged");
             assertThat(StoredSweep.read(whole).readRuns(whole)).hasSize(9);
         }
     }
@@ -103,8 +103,10 @@ class ShardedSweepTest {
     void shardsOfReleasesThatSimulateDifferentlyAreRejected() throws IOException {
         List<Path> mixed =
                 List.of(ofEarlierRelease(1), keep(sweep().shard(new Shard(2, 2)).prepare(), "new"));
-        assertThatThrownBy(() -> ShardedSweep.open(mixed))
-                .hasMessageContaining("lockstep earlier simulated it differently");
+        try (ShardedSweep shards = ShardedSweep.open(mixed)) {
+            assertThatThrownBy(() -> shards.execution(folder, line -> {}))
+                    .hasMessageContaining("lockstep earlier simulated it differently");
+        }
     }
 
     private Path ofEarlierRelease(int number) throws IOException {
