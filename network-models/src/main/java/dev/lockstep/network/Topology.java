@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.data.Comparators;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.NamedText;
@@ -10,11 +11,14 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Places;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The placement of nodes and the propagation delays between them. */
@@ -40,6 +44,10 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
     default List<RegionLink> limitedLinks() {
         return List.of();
     }
+
+    /** Returns the longest typical round trip between two nodes: the mean in a mesh, and the median between regions. */
+    @Internal
+    Duration longestRoundTrip(Cluster cluster);
 
     /** Returns a full mesh in which all links have the same distribution of one-way delay. */
     static Topology mesh(DurationDistribution delay) {
@@ -86,6 +94,18 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
         /** Returns a copy with the given one-way delay between each client and the replica at its site. */
         public Mesh withLocalDelay(DurationDistribution oneWay) {
             return new Mesh(delay, clientDelay, oneWay);
+        }
+
+        @Internal
+        @Override
+        public Duration longestRoundTrip(Cluster cluster) {
+            double oneWayNanos = Stream.of(delay, clientDelay, localDelay)
+                    .filter(Objects::nonNull)
+                    .mapToDouble(oneWay -> oneWay.nanos().mean())
+                    .filter(Double::isFinite)
+                    .max()
+                    .orElse(0);
+            return Duration.ofNanos(Math.round(2 * oneWayNanos));
         }
     }
 
@@ -200,6 +220,19 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
                 notes.addAll(UnmeasuredPairs.of(this, cluster).notes());
             }
             return notes;
+        }
+
+        @Internal
+        @Override
+        public Duration longestRoundTrip(Cluster cluster) {
+            RegionMatrix matrix = matrix();
+            List<String> used = Arrays.stream(regionNumbers(cluster))
+                    .distinct()
+                    .mapToObj(matrix.regions()::get)
+                    .toList();
+            return used.stream()
+                    .flatMap(from -> used.stream().map(to -> matrix.medianRoundTrip(from, to)))
+                    .reduce(Duration.ZERO, Comparators::max);
         }
 
         /** Returns a number for each node, which is equal for the nodes of one region. */

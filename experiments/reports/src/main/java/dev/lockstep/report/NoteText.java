@@ -73,10 +73,8 @@ public final class NoteText {
                         + ": replicas suspect their leader only after a client has retried";
             case STARTUP_IN_WINDOW ->
                 "the window includes a start-up of " + upTo + value + " s" + runs
-                        + ", because a fault began before it ended; schedule the fault later, or set window.from";
-            case LONG_STARTUP ->
-                "the start-up took more than half of the load" + runs + " (" + upTo + value
-                        + " s), so the window is short; use a longer run";
+                        + "; to omit it, schedule faults later or set window.from after it";
+            case LONG_STARTUP -> "the start-up took " + upTo + value + " s" + runs + ", and is not measured";
             case STARTUP_BACKLOG ->
                 "a backlog from the start-up drained in the window" + runs
                         + ", which raises latency and utilization; start the load later";

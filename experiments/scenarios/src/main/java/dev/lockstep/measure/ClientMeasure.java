@@ -90,7 +90,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
                 from,
                 until,
                 milestones,
-                new WindowBounds(LoadPeriods.since(from), groups, true, 0, 0, List.of()));
+                new WindowBounds(LoadPeriods.since(from), groups, true, Deadline.of(Deadline.DEFAULT), 0, 0));
     }
 
     /** Creates an observer that also records the latencies of a measurement window. */
@@ -321,6 +321,15 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
     @Internal
     public Degradation.Tenths tenths(long startNanos, long untilNanos) {
         return Degradation.Tenths.of(startNanos, warmUpEndNanos(), untilNanos);
+    }
+
+    /** Returns when the latency first fell to its steady-state mean in the window, which ends any warm-up that begins with it. */
+    @Internal
+    public long firstSteadyNanos() {
+        long openingNanos = bounds.openingNanos();
+        return SteadyState.of(series, SteadyLatency.CONFIDENCE)
+                .map(steady -> series.firstAtMost(steady.mean(), openingNanos))
+                .orElse(openingNanos);
     }
 
     private long warmUpEndNanos() {

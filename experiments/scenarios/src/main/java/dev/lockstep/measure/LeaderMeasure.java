@@ -2,8 +2,10 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultHandler.Slowdown;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
@@ -140,13 +142,21 @@ public final class LeaderMeasure implements Measure {
                     .distinct()
                     .forEach(group -> {
                         faultyGroups.set(group);
-                        if (GroupIds.leaderOf(roles, group) != NO_NODE
-                                || !FaultHarm.isConfinedToItsNodes(event.fault())) {
+                        if (GroupIds.leaderOf(roles, group) != NO_NODE || !isConfinedToItsNodes(event.fault())) {
                             unavailable.endStartup(group);
                         }
                         update(group);
                     });
         }
+    }
+
+    /** Returns whether a fault is no worse for the other nodes than the absence of those that it names. */
+    private static boolean isConfinedToItsNodes(Fault fault) {
+        FaultType type = FaultType.of(fault);
+        return (type == FaultType.ISOLATE && !FaultType.sparesATransport(fault))
+                || (type.scope() == FaultType.Scope.NODE
+                        && type != FaultType.OVERLOAD
+                        && !FaultType.mayLoseSyncedData(fault));
     }
 
     private void follow(int replica, NodeLifecycle event) {

@@ -2,7 +2,6 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -13,7 +12,6 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.workload.Renewals;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -86,20 +84,15 @@ public final class LeaseMeasure implements Measure {
     public void report(long endNanos, Report report) {
         long allExpiries = expiries;
         long maxNanos = longestNanos;
-        Predicate<Outage> isOpen = availability.openWaits(endNanos);
+        boolean isUndecided = availability.isLastFaultUndecided(endNanos);
         boolean mayGrow = false;
         boolean mayExpire = false;
         for (int client = 0; client < leases.size(); client++) {
             Lease lease = leases.get(client);
             long openNanos = elapsedNanos(lease, endNanos);
-            long renewedNanos = lease.dueNanos - workload.period().toNanos();
-            Outage wait = new Outage(
-                    availability.groupOf(client),
-                    lease.dueNanos,
-                    lease.dueNanos + openNanos,
-                    Availability.NEVER,
-                    renewedNanos);
-            if (openNanos > 0 && isOpen.test(wait)) {
+            if (openNanos > 0
+                    && (isUndecided
+                            || availability.waits().isOverdue(client, lease.dueNanos, lease.dueNanos + openNanos))) {
                 mayGrow = true;
                 mayExpire |= !isExpiry(openNanos);
             }

@@ -1,6 +1,5 @@
 package dev.lockstep.measure;
 
-import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +25,8 @@ public record ObservedPeriod(long fromNanos, long untilNanos, boolean isFixed) {
         return Math.min(endNanos, untilNanos) - Math.max(startNanos, fromNanos);
     }
 
-    /** Returns whether an outage is in progress when this period ends. */
-    public boolean endsDuring(Outage outage) {
-        return outage.fromNanos() < untilNanos && untilNanos < outage.untilNanos();
+    /** Returns whether this period ends within an interval. */
+    public boolean endsDuring(long startNanos, long endNanos) {
+        return startNanos < untilNanos && untilNanos < endNanos;
     }
 }

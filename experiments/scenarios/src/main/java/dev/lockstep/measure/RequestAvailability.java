@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The fraction of requests that succeed within the {@link Deadline}: overall, by kind of operation and by client. */
-final class RequestAvailability {
+final class RequestAvailability implements OperationTracker.Listener {
 
     private static final int READS = Availability.KINDS.size();
     private static final int WRITES = READS + 1;
@@ -16,6 +16,7 @@ final class RequestAvailability {
     private final int groups;
     private final Deadline deadline;
     private final ThinkTimes thinkTimes;
+    private final WindowBounds bounds;
     private final Startup startup;
     private final long measuredFromNanos;
     private final ObservedPeriod period;
@@ -27,32 +28,31 @@ final class RequestAvailability {
 
     private final ClientCrashes crashes = new ClientCrashes();
 
-    RequestAvailability(
-            int clients,
-            OperationTracker tracker,
-            Deadline deadline,
-            ThinkTimes thinkTimes,
-            Startup startup,
-            long measuredFromNanos,
-            ObservedPeriod period) {
-        this.period = period;
-        this.tracker = tracker;
+    RequestAvailability(ClientMeasure source, Deadline deadline, ThinkTimes thinkTimes, ObservedPeriod period) {
+        this.tracker = source.tracker();
         this.groups = tracker.groups();
         this.deadline = deadline;
         this.thinkTimes = thinkTimes;
-        this.startup = startup;
-        this.measuredFromNanos = measuredFromNanos;
-        this.counted = new Tallies(clients);
+        this.bounds = source.bounds();
+        this.startup = bounds.startup();
+        this.measuredFromNanos = source.fromNanos();
+        this.period = period;
+        this.counted = new Tallies(source.cluster().clients());
     }
 
-    /** Records a completion, which the {@link Startup} must already have observed. */
-    void ended(long timeNanos, int client, OperationSummary operation) {
+    @Override
+    public void invoked(long timeNanos, int client, long operationId, boolean isReadOnly) {
+        // A request counts when it ends.
+    }
+
+    @Override
+    public void ended(long timeNanos, int client, OperationSummary operation) {
         if (isExcused(operation, timeNanos, measuredFromNanos)) {
             return;
         }
         int group = client % groups;
         boolean isServed = operation.isSuccess() && deadline.isMet(operation.startNanos, timeNanos);
-        if (isServed || period.isFixed() || !isExcused(operation, timeNanos, startup.provisionalEndNanos(group))) {
+        if (isServed || period.isFixed() || !isExcused(operation, timeNanos, startupEndNanos(group))) {
             count(counted, client, operation, isServed, timeNanos);
         } else if (!startup.hasServed(group)) {
             Tallies ofGroup = provisional.get(group);
@@ -64,7 +64,8 @@ final class RequestAvailability {
         }
     }
 
-    void crashed(long timeNanos, int client) {
+    @Override
+    public void crashed(long timeNanos, int client) {
         crashes.add(timeNanos, client);
     }
 
@@ -96,8 +97,14 @@ final class RequestAvailability {
     }
 
     private long countedFromNanos(OperationSummary operation) {
-        long startupEndNanos = period.isFixed() ? 0 : startup.endNanos(operation.invoker % groups);
+        int group = operation.invoker % groups;
+        long startupEndNanos = period.isFixed() || !startup.hasServed(group) ? 0 : startupEndNanos(group);
         return Math.max(operation.startNanos, Math.max(measuredFromNanos, startupEndNanos));
+    }
+
+    /** Returns when a group's start-up stops excusing its requests: at its end, or if the window opens during it. */
+    private long startupEndNanos(int group) {
+        return Math.min(startup.firstSuccessNanos(group), bounds.settledNanos());
     }
 
     /** Reports the fractions as of {@code endNanos}. The run may continue afterwards. */

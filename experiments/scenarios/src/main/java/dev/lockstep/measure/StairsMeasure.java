@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.util.ArrayList;
@@ -84,13 +85,20 @@ public final class StairsMeasure implements Observer {
 
     /** Returns the steps in which at least one operation was invoked. */
     public List<LoadStep> steps() {
+        return stepsFrom(0);
+    }
+
+    /** Like {@link #steps}, for a load that was held until a time. */
+    @Internal
+    public List<LoadStep> stepsFrom(long loadNanos) {
         return steps.stream()
-                .filter(step -> step.invoked > 0)
+                .filter(step -> step.invoked > 0 && step.untilNanos > loadNanos)
                 .map(step -> {
-                    double seconds = (step.untilNanos - step.fromNanos) / NANOS_PER_SECOND;
+                    long fromNanos = Math.max(step.fromNanos, loadNanos);
+                    double seconds = (step.untilNanos - fromNanos) / NANOS_PER_SECOND;
                     long done = step.latencies.getTotalCount();
                     return new LoadStep(
-                            step.fromNanos / NANOS_PER_SECOND,
+                            fromNanos / NANOS_PER_SECOND,
                             step.untilNanos / NANOS_PER_SECOND,
                             step.invoked / seconds,
                             done / seconds,

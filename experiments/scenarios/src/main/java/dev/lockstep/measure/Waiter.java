@@ -3,9 +3,10 @@ package dev.lockstep.measure;
 import static dev.lockstep.measure.Availability.NEVER;
 
 /**
- * Tracks the current wait of a client or group: an interval in which it has an unserved operation and none of its
- * operations succeeds. Ids increase in invocation order, and an operation is ignored once a newer one has succeeded. A
- * success therefore ends the wait unless the newest operation is still pending.
+ * Tracks the current wait of a client or group: an interval in which it has a request outstanding and none is served. Ids
+ * increase in invocation order, and a request stops counting once a newer one has been served. The wait therefore ends unless
+ * the newest request is still pending. A failure does not end it, but idle time counts only between two failures, so that a
+ * cluster which rejects requests at once is down. Idle time after a late success never counts.
  */
 abstract class Waiter {
 
@@ -13,14 +14,17 @@ abstract class Waiter {
 
     long waitingSinceNanos = NONE;
     long newestPendingId = NONE;
-    long newestSucceededId = NONE;
-    long lastSuccessNanos = NONE;
+    long newestServedId = NONE;
+
+    /** When the newest of the served requests was invoked. */
+    long servedRequestNanos = NONE;
+
     private long lastFailureNanos;
 
-    /**
-     * The first operation after an idle period that followed the last failure, or NONE. The idle period counts as
-     * waiting only if this operation also fails.
-     */
+    /** The time of the last failure if it was a late success, which shows that service has resumed; otherwise NEVER. */
+    private long lateSuccessNanos = NEVER;
+
+    /** The first request after the idle time that followed the last failure, or NONE. */
     private long afterIdleId = NONE;
 
     private long afterIdleNanos;
@@ -28,32 +32,37 @@ abstract class Waiter {
     /** A consumer of waits. */
     interface Sink {
 
-        /** Accepts a wait. {@code resumedNanos} is the time of the next success, or NEVER. */
+        /** Accepts a wait. {@code resumedNanos} is the time of the success that ended or followed it, or NEVER. */
         void waited(long fromNanos, long untilNanos, long resumedNanos);
     }
 
-    /** Called when a success ends a wait, before any field changes. */
+    /** Called when a wait has ended, before any field changes. */
     abstract void waited(long fromNanos, long untilNanos, long resumedNanos);
 
     final void invoked(long timeNanos, long id) {
+        boolean wasIdle = newestPendingId == NONE && timeNanos > lastFailureNanos;
         if (waitingSinceNanos == NONE) {
             waitingSinceNanos = timeNanos;
-        } else if (newestPendingId == NONE && timeNanos - lastFailureNanos > OutageThreshold.MIN_NANOS) {
+        } else if (wasIdle && lateSuccessNanos != NEVER) {
+            waited(waitingSinceNanos, lateSuccessNanos, lateSuccessNanos);
+            waitingSinceNanos = timeNanos;
+        } else if (wasIdle) {
             afterIdleId = id;
             afterIdleNanos = timeNanos;
         }
         newestPendingId = id;
     }
 
-    final void failed(long timeNanos, long id) {
-        if (id > newestSucceededId) {
+    final void failed(long timeNanos, long id, boolean isLateSuccess) {
+        if (id > newestServedId) {
             lastFailureNanos = timeNanos;
+            lateSuccessNanos = isLateSuccess ? timeNanos : NEVER;
             afterIdleId = NONE;
             newestPendingId = id == newestPendingId ? NONE : newestPendingId;
         }
     }
 
-    final void succeeded(long timeNanos, long id) {
+    final void served(long timeNanos, long id, long invokedNanos) {
         if (afterIdleId != NONE && id >= afterIdleId) {
             waited(waitingSinceNanos, lastFailureNanos, timeNanos);
             waited(afterIdleNanos, timeNanos, timeNanos);
@@ -61,8 +70,8 @@ abstract class Waiter {
             waited(waitingSinceNanos, timeNanos, timeNanos);
         }
         afterIdleId = NONE;
-        lastSuccessNanos = timeNanos;
-        newestSucceededId = Math.max(newestSucceededId, id);
+        newestServedId = Math.max(newestServedId, id);
+        servedRequestNanos = Math.max(servedRequestNanos, invokedNanos);
         newestPendingId = newestPendingId > id ? newestPendingId : NONE;
         waitingSinceNanos = newestPendingId == NONE ? NONE : timeNanos;
     }
@@ -72,22 +81,22 @@ abstract class Waiter {
         return waitingSinceNanos != NONE && (newestPendingId != NONE || lastFailureNanos > timeNanos);
     }
 
-    /** Drops the current wait and its operations. */
+    /** Drops the current wait and its requests. */
     final void forget() {
         waitingSinceNanos = NONE;
         newestPendingId = NONE;
         afterIdleId = NONE;
     }
 
-    /**
-     * Reports the waits that no success has ended. If no operation is pending, the last wait ends at the last failure.
-     */
+    /** Reports the waits that no served request has ended. If none is pending, the last wait ends at the last failure. */
     final void unfinished(long endNanos, boolean isPending, Sink sink) {
         if (afterIdleId != NONE) {
             sink.waited(waitingSinceNanos, lastFailureNanos, NEVER);
             sink.waited(afterIdleNanos, endNanos, NEVER);
+        } else if (waitingSinceNanos != NONE && isPending) {
+            sink.waited(waitingSinceNanos, endNanos, NEVER);
         } else if (waitingSinceNanos != NONE) {
-            sink.waited(waitingSinceNanos, isPending ? endNanos : lastFailureNanos, NEVER);
+            sink.waited(waitingSinceNanos, lastFailureNanos, lateSuccessNanos);
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.lockstep.measure;
 
 import static dev.lockstep.measure.Availability.NEVER;
+import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Decides during a run which times are in its measurement window. The window opens once the {@link Startup} has ended and the
@@ -14,19 +15,27 @@ import java.util.Collection;
  */
 @Internal
 public final class WindowBounds {
-    /** Settling takes at most this part of the load. */
+    private static final long SETTLING_NANOS = ONE_SECOND_NANOS;
+
+    /** Settling takes at most this part of the load, so that a short run has a window. */
     private static final int MIN_SETTLINGS_PER_LOAD = 10;
 
     private final LoadPeriods load;
     private final Startup startup;
     private final boolean isFixed;
+    private final Deadline deadline;
     private final long settlingNanos;
     private final long protocolReadyNanos;
     private final long clientsReadyNanos;
-    private final long[] disturbancesNanos;
+
+    /** The times of faults, administrative actions and load peaks. {@link Disturbances} may add to them on another thread. */
+    private final NavigableSet<Long> disturbancesNanos = new ConcurrentSkipListSet<>();
 
     /** The opening, once it has passed. */
     private long openedNanos = NEVER;
+
+    /** The value of {@link #settledNanos} when the window opened. */
+    private long finalSettledNanos = NEVER;
 
     /**
      * Creates the bounds of one run.
@@ -34,23 +43,26 @@ public final class WindowBounds {
      * @param isFixed whether the window opens with the load, regardless of the start-up
      * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice
      * @param clientsReadyNanos when the last of many clients is expected to have made its first request
-     * @param disturbancesNanos the times of administrative actions and load peaks
      */
     public WindowBounds(
             LoadPeriods load,
             int groups,
             boolean isFixed,
+            Deadline deadline,
             long protocolReadyNanos,
-            long clientsReadyNanos,
-            Collection<Long> disturbancesNanos) {
+            long clientsReadyNanos) {
         this.load = load;
         this.isFixed = isFixed;
-        this.settlingNanos = Math.min(Startup.SETTLING_NANOS, load.nanosBetween(0, NEVER) / MIN_SETTLINGS_PER_LOAD + 1);
+        this.deadline = deadline;
+        this.settlingNanos = Math.min(SETTLING_NANOS, load.nanosBetween(0, NEVER) / MIN_SETTLINGS_PER_LOAD + 1);
         this.startup = new Startup(groups, settlingNanos);
         this.protocolReadyNanos = protocolReadyNanos;
         this.clientsReadyNanos = clientsReadyNanos;
-        this.disturbancesNanos =
-                disturbancesNanos.stream().mapToLong(Long::longValue).sorted().toArray();
+    }
+
+    /** Records the start of a fault, an administrative action or a load peak, at the latest when it happens. */
+    public void disturbed(long timeNanos) {
+        disturbancesNanos.add(timeNanos);
     }
 
     Startup startup() {
@@ -68,33 +80,48 @@ public final class WindowBounds {
         } else if (isFixed) {
             return load.startNanos();
         }
+        long readyNanos = Math.max(startup.readyNanos(), clientsReadyNanos);
+        long undisturbedNanos = Math.max(after(readyNanos, settlingNanos), protocolReadyNanos);
+        return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
+    }
+
+    /** Returns the opening without the allowances for a joining overlay and many clients, which cannot excuse a wait. */
+    long settledNanos() {
+        return finalSettledNanos != NEVER
+                ? finalSettledNanos
+                : Math.min(after(startup.readyNanos(), settlingNanos), disturbedOpeningNanos());
+    }
+
+    /** A disturbance opens the window at once after the start-up, and before its end if the first request misses its deadline. */
+    private long disturbedOpeningNanos() {
         long readyNanos = startup.readyNanos();
-        long settledNanos = readyNanos == NEVER
-                ? NEVER
-                : Math.max(Math.max(readyNanos, clientsReadyNanos) + settlingNanos, protocolReadyNanos);
-        return Math.max(load.startNanos(), Math.min(settledNanos, firstDisturbanceNanos()));
+        long duringNanos = Math.max(firstDisturbanceNanos(), after(startup.firstInvokedNanos(), deadline.nanos()));
+        return duringNanos < readyNanos ? duringNanos : disturbanceFrom(readyNanos);
     }
 
-    /** Returns the latest end of a detected warm-up, which must not hide even a harmless fault. */
-    public long warmUpLimitNanos() {
-        return Math.min(firstDisturbanceNanos(), Math.max(startup.anyFaultNanos(), openingNanos()));
+    private static long after(long timeNanos, long nanos) {
+        return timeNanos == NEVER ? NEVER : timeNanos + nanos;
     }
 
-    /** Returns the time of the first harmful fault, or of the first other disturbance after the start-up. */
+    /** Returns the time of the first fault, action or load peak, or NEVER. */
     public long firstDisturbanceNanos() {
-        return Math.min(startup.firstFaultNanos(), disturbanceFrom(startup.readyNanos()));
+        return disturbanceFrom(0);
     }
 
-    /** Returns the first action or load peak at or after a time, or NEVER. */
     private long disturbanceFrom(long timeNanos) {
-        int found = Arrays.binarySearch(disturbancesNanos, timeNanos);
-        int next = found < 0 ? -found - 1 : found;
-        return next < disturbancesNanos.length ? disturbancesNanos[next] : NEVER;
+        Long next = disturbancesNanos.isEmpty() ? null : disturbancesNanos.ceiling(timeNanos);
+        return next == null ? NEVER : next;
+    }
+
+    /** Returns the latest end of a detected warm-up, which must not hide a disturbance. */
+    public long warmUpLimitNanos() {
+        return Math.max(firstDisturbanceNanos(), openingNanos());
     }
 
     /** Returns whether the window contains a time that has passed. */
     public boolean contains(long timeNanos) {
         if (openedNanos == NEVER && timeNanos >= openingNanos()) {
+            finalSettledNanos = settledNanos() <= timeNanos ? settledNanos() : NEVER;
             openedNanos = openingNanos();
         }
         return timeNanos >= openedNanos && load.contains(timeNanos);
@@ -112,16 +139,13 @@ public final class WindowBounds {
     boolean measures(long startNanos, long endNanos) {
         return contains(startNanos)
                 || (load.contains(startNanos)
-                        && endNanos
-                                > Math.min(
-                                        firstDisturbanceNanos(),
-                                        Math.max(startup.faultInServiceNanos(), openingNanos()))
+                        && endNanos > disturbedOpeningNanos()
                         && (startNanos >= startup.readyNanos() || includesStartup()));
     }
 
-    /** Returns the time from the first request to the end of the start-up, or 0 if it did not end. */
-    public long startupNanos() {
-        return startup.readyNanos() == NEVER ? 0 : startup.readyNanos() - startup.firstInvokedNanos();
+    /** Returns for how long a load that waits for the cluster was held, on average over the groups. */
+    public long heldNanos() {
+        return startup.meanNanosBefore(openingNanos());
     }
 
     /** Returns whether the window opened before the start-up had ended. */
@@ -131,11 +155,8 @@ public final class WindowBounds {
 
     /** Returns the time until which a load must last to have a window, or NEVER if the start-up did not end. */
     public long neededNanos() {
-        long readyNanos = startup.readyNanos();
-        return readyNanos == NEVER
-                ? NEVER
-                : Math.max(readyNanos + Startup.SETTLING_NANOS, Math.max(protocolReadyNanos, load.startNanos()))
-                        + Startup.SETTLING_NANOS;
+        long settledNanos = after(startup.readyNanos(), SETTLING_NANOS);
+        return after(Math.max(settledNanos, Math.max(protocolReadyNanos, load.startNanos())), SETTLING_NANOS);
     }
 
     /** Returns the next time at which the window may open or close, unless a fault opens it, or NEVER. */
@@ -144,7 +165,9 @@ public final class WindowBounds {
         if (!load.contains(nowNanos) || contains(nowNanos)) {
             return nextNanos;
         }
-        long disturbanceNanos = disturbanceFrom(nowNanos + 1);
-        return Math.min(Math.min(nextNanos, disturbanceNanos), Math.min(openingNanos(), nowNanos + settlingNanos));
+        // a first request or success that comes now cannot open the window any sooner
+        long soonestNanos = nowNanos
+                + (startup.firstInvokedNanos() == NEVER ? Math.min(settlingNanos, deadline.nanos()) : settlingNanos);
+        return Math.min(Math.min(nextNanos, disturbanceFrom(nowNanos + 1)), Math.min(openingNanos(), soonestNanos));
     }
 }

@@ -119,23 +119,22 @@ public final class WindowMeasure implements OperationTracker.Listener {
     /**
      * Summarizes a run that ended at {@code endNanos}.
      *
+     * @param loadStartNanos when the load began, which is later than planned if it waited for the cluster
      * @param groupOf maps the node id of a client to the name of its group
      */
-    public Outcome outcome(long endNanos, IntFunction<String> groupOf) {
+    public Outcome outcome(long loadStartNanos, long endNanos, IntFunction<String> groupOf) {
         if (bounds.load().nanosBetween(bounds.openingNanos(), endNanos) > 0) {
-            Outcome window = outcome(Span.WINDOW, endNanos, groupOf);
+            Outcome window = outcome(Span.WINDOW, bounds.openingNanos(), endNanos, groupOf);
             if (window.requests().latency().count() > 0) {
                 return window;
             }
         }
-        return outcome(Span.WHOLE_RUN, endNanos, groupOf);
+        long fromNanos = Math.max(loadStartNanos, bounds.load().startNanos());
+        return outcome(Span.WHOLE_RUN, Math.min(endNanos, fromNanos), endNanos, groupOf);
     }
 
-    private Outcome outcome(Span span, long endNanos, IntFunction<String> groupOf) {
+    private Outcome outcome(Span span, long fromNanos, long endNanos, IntFunction<String> groupOf) {
         Tally tally = span == Span.WINDOW ? inWindow : inRun;
-        long fromNanos = span == Span.WINDOW
-                ? bounds.openingNanos()
-                : Math.min(endNanos, bounds.load().startNanos());
         LatencySample unserved = new LatencySample();
         LatencySample inFlight = new LatencySample();
         for (Access access : Access.values()) {

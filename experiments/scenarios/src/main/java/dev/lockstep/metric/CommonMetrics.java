@@ -89,32 +89,32 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.mean")
-                    .revised(1),
+                    .revised(2),
             Metric.millis("steadyLatencyP50Millis", "Median latency after the warm-up.")
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.p50")
-                    .revised(1),
+                    .revised(2),
             Metric.millis("steadyLatencyP90Millis", "90th percentile of latency after the warm-up.")
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.p90")
-                    .revised(1),
+                    .revised(2),
             Metric.millis("steadyLatencyP95Millis", "95th percentile of latency after the warm-up.")
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.p95")
-                    .revised(1),
+                    .revised(2),
             Metric.millis("steadyLatencyP99Millis", "99th percentile of latency after the warm-up.")
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.p99")
-                    .revised(1),
+                    .revised(2),
             Metric.millis("steadyLatencyP999Millis", "99.9th percentile of latency after the warm-up.")
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("steady.p99.9")
-                    .revised(1),
+                    .revised(2),
             Metric.count("operationsSucceeded", "Operations that succeeded.").higherIsBetter(),
             Metric.count("operationsFailed", "Operations that ended with an error.")
                     .lowerIsBetter(),
@@ -175,14 +175,14 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured")
                     .revised(1),
-            Metric.seconds("outageMaxSeconds", "Longest outage that clients saw after a fault.")
+            Metric.seconds("outageMaxSeconds", "Longest interruption after a fault.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load")
-                    .revised(3),
+                    .revised(4),
             Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load, or throughput did not come back")
-                    .revised(4),
+                    .revised(5),
             Metric.seconds(
                             "peakRecoverySeconds",
                             "Longest time from the end of a load peak until its backlog was cleared.")
@@ -247,37 +247,38 @@ public final class CommonMetrics {
                     .higherIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(2),
-            Metric.seconds("downtimeSeconds", "Total length of the outages that clients saw, in the worst group.")
+            Metric.seconds("downtimeSeconds", "Total length of the interruptions, in the worst group.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(3),
-            Metric.seconds("longestDowntimeSeconds", "Longest outage that clients saw.")
+                    .revised(4),
+            Metric.seconds("longestDowntimeSeconds", "Longest interruption, which is also the longest outage.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(3),
+                    .revised(4),
             Metric.seconds("downtimeSecondsP50", "Median length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(3),
+                    .revised(4),
             Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
+                    .revised(4),
+            Metric.count("outages", "Outages that clients saw. Interruptions less than 1 s apart are one outage.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
                     .revised(3),
-            Metric.count("outages", "Outages that clients saw; repeated interruptions with one cause count as one.")
+            Metric.count(
+                            "interruptions",
+                            "Waits of a whole group that exceeded the limit, or the threshold after a fault or a change of leader.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(2),
-            Metric.count(
-                            "interruptions",
-                            "Outages with each repeated interruption counted separately, as in their lengths.")
-                    .lowerIsBetter()
-                    .absentWhen("no operation was invoked")
-                    .revised(1),
             Metric.seconds(
                             "outageThresholdSeconds",
-                            "Longest wait that counts as ordinary latency and not as an outage.")
+                            "Longest wait after a fault that is no interruption: the longest round trip, and at least 50 ms.")
                     .neutral()
-                    .absentWhen("no operation was invoked"),
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
             Metric.number(
                             "cpuMicrosPerOperation",
                             "Modeled CPU time of all replicas per successful operation, in microseconds.")
@@ -326,21 +327,22 @@ public final class CommonMetrics {
                     .revised(1),
             Metric.seconds(
                             Availability.LONGEST_UNSERVED,
-                            "Longest time after start-up that a client waited without any success.")
+                            "Longest time after start-up that a client waited without being served.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds(
                             Availability.LONGEST_WITHOUT_WRITE,
-                            "Longest time after start-up in which writes waited and none succeeded, in the worst group.")
+                            "Longest time after start-up in which writes waited and none was served, in the worst group.")
                     .lowerIsBetter()
-                    .absentWhen("there was no write after start-up"),
+                    .absentWhen("there was no write after start-up")
+                    .revised(1),
             Metric.seconds(
                             Availability.STARTUP,
-                            "Time from the first request to the first success or harmful fault, in the slowest group.")
+                            "Time from the first request to the first success, in the slowest group.")
                     .lowerIsBetter()
                     .absentWhen("no operation succeeded, in one of the groups or at all")
-                    .revised(1),
+                    .revised(2),
             Metric.count(Availability.OVERDUE, "Pending operations that had missed the deadline at the end of the run.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked"),

@@ -9,7 +9,9 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,8 +38,7 @@ public final class DefaultWorkload {
             return USUAL;
         }
         DefaultRate rate = own.orShared(unset);
-        OpenLoop load =
-                new OpenLoop(rate.arrivals(), rate.perSecond(), USUAL.start(), USUAL.stop(), USUAL.operations());
+        OpenLoop load = USUAL.withArrivals(rate.arrivals()).withRate(Rate.steady(rate.perSecond()));
         return OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load));
     }
 
@@ -48,7 +49,7 @@ public final class DefaultWorkload {
         }
         DefaultRate rate = new DefaultRate(scenario.protocol(), scenario.nodes(), scenario.groups(), revision);
         Workload load = of(rate, scenario.options(), scenario.clients(), scenario.unset());
-        return load.equals(scenario.workload())
+        return isSameLoad(load, scenario.workload())
                 ? scenario
                 : scenario.toBuilder().workload(load).unvalidated();
     }
@@ -89,7 +90,7 @@ public final class DefaultWorkload {
 
     /** Returns a note if the default rate was lowered for this scenario. */
     static Optional<String> note(Scenario scenario) {
-        if (!hasDefaultRate(scenario) || scenario.workload().equals(USUAL)) {
+        if (!hasDefaultRate(scenario) || isSameLoad(scenario.workload(), USUAL)) {
             return Optional.empty();
         }
         return DefaultRate.sharedIn(scenario)
@@ -101,9 +102,9 @@ public final class DefaultWorkload {
 
     /** Returns a warning if scenarios that are compared have different loads because a default was adapted. */
     public static Optional<String> differenceAmong(List<Scenario> scenarios) {
-        boolean isAdapted = scenarios.stream()
-                .anyMatch(scenario -> isUsedBy(scenario) && !scenario.workload().equals(USUAL));
-        boolean differs = isAdapted && differ(scenarios, Scenario::workload);
+        boolean isAdapted =
+                scenarios.stream().anyMatch(scenario -> isUsedBy(scenario) && !isSameLoad(scenario.workload(), USUAL));
+        boolean differs = isAdapted && differ(scenarios, scenario -> Workloads.withFixedStart(scenario.workload()));
         if (differs && differ(scenarios, DefaultWorkload::withoutDefaultMix)) {
             return Optional.of("these runs have different loads, because the default workload depends on "
                     + (differ(scenarios, Scenario::effectiveRevision) ? "runtimeRevision, " : "")
@@ -117,9 +118,15 @@ public final class DefaultWorkload {
     }
 
     private static Workload withoutDefaultMix(Scenario scenario) {
-        return DefaultRate.canShare(scenario) && scenario.workload() instanceof OpenLoop open
+        Workload load = Workloads.withFixedStart(scenario.workload());
+        return DefaultRate.canShare(scenario) && load instanceof OpenLoop open
                 ? open.withOperations(USUAL.operations())
-                : scenario.workload();
+                : load;
+    }
+
+    /** Waiting for the cluster changes only the start-up, so it makes no other load. */
+    private static boolean isSameLoad(Workload first, Workload second) {
+        return Workloads.withFixedStart(first).equals(Workloads.withFixedStart(second));
     }
 
     private static boolean differ(List<Scenario> scenarios, Function<Scenario, Object> property) {

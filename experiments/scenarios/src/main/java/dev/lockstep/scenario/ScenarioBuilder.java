@@ -11,6 +11,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Protocol;
@@ -18,6 +19,7 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Routing;
 import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -448,6 +450,9 @@ public final class ScenarioBuilder {
     @Internal
     public Scenario unvalidated() {
         int revision = Objects.requireNonNullElse(runtimeRevision, RuntimeRevision.LATEST);
+        Workload load = unset.contains(DefaultWorkload.FIELD)
+                ? DefaultWorkload.of(new DefaultRate(protocol, nodes, groups, revision), options, clients, unset)
+                : DefaultMix.applyTo(workload, Protocols.named(protocol), options, revision);
         return new Scenario(
                 name,
                 description,
@@ -459,10 +464,7 @@ public final class ScenarioBuilder {
                 network,
                 costs,
                 disk,
-                unset.contains(DefaultWorkload.FIELD)
-                        ? DefaultWorkload.of(
-                                new DefaultRate(protocol, nodes, groups, revision), options, clients, unset)
-                        : DefaultMix.applyTo(workload, Protocols.named(protocol), options, revision),
+                RuntimeFeature.LOAD_AWAITS_CLUSTER.isIn(revision) ? load : Workloads.withFixedStart(load),
                 administration,
                 randomAdministration,
                 faults,

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     null
  * @param includesStartup whether the window opened before every group had served a request
  * @param warmUpLimitSeconds the latest end of a warm-up for the {@code steady} metrics: the first fault, action or load peak,
- *     or {@code fromSeconds} if the scenario sets the window
+ *     or when the latency first fell to its steady level. It is {@code fromSeconds} if the scenario sets the window or the
+ *     load waits for the cluster
  * @param requests the outcomes and latencies of the requests
  * @param costs the costs per operation and the utilization of shared links, by the name of their metric
  * @param busiestNodes the utilization of the 16 replicas with the busiest CPU, and of those with the busiest NIC and disk; empty

@@ -1,5 +1,6 @@
 package dev.lockstep.statistics;
 
+import dev.lockstep.node.Internal;
 import java.util.Arrays;
 
 /**
@@ -82,6 +83,17 @@ public final class ObservationSeries {
     /** Returns the time of the last observation in a batch. */
     long endNanos(int batch) {
         return endNanos[batch];
+    }
+
+    /** Returns the end of the first batch from a time on whose mean is at most a value, or {@link Long#MAX_VALUE}. */
+    @Internal
+    public long firstAtMost(double value, long fromNanos) {
+        for (int batch = 0; batch < batches; batch++) {
+            if (endNanos[batch] >= fromNanos && mean(batch, 0) <= value) {
+                return endNanos[batch];
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /**

@@ -1,7 +1,10 @@
 package dev.lockstep.workload;
 
+import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.UnsetFields;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,24 +20,34 @@ import org.jspecify.annotations.Nullable;
  * @param operations the operation mix
  * @param joinOver the ramp-up period over which the clients' start times are evenly spread; null to start all clients
  *     at once
+ * @param unset internal: whether {@code start} is {@code auto}
  */
 public record ClosedLoop(
         int outstanding,
         DurationDistribution thinkTime,
-        Duration start,
+        @Automatic Duration start,
         @Nullable Duration stop,
         OperationMix operations,
-        @Nullable Duration joinOver)
+        @Nullable Duration joinOver,
+        @Internal UnsetFields unset)
         implements Workload {
 
     /**
-     * Returns the default closed loop: one operation in flight per client, no think time and the default mix, starting
-     * at 1 s.
+     * Returns the default closed loop: one operation in flight per client, no think time and the default mix, once the
+     * cluster serves.
      */
     public static ClosedLoop defaults() {
-        return new ClosedLoop(1, Duration.ZERO, Duration.ofSeconds(1), null, OperationMix.defaults());
+        return new ClosedLoop(
+                1,
+                DurationDistribution.constant(Duration.ZERO),
+                Duration.ofSeconds(1),
+                null,
+                OperationMix.defaults(),
+                null,
+                UnsetFields.automatic(Workloads.START));
     }
 
+    @Internal
     public ClosedLoop {
         if (outstanding < 1 || outstanding > 1_000_000) {
             throw new IllegalArgumentException("outstanding=" + outstanding + " must be between 1 and 1000000");
@@ -43,6 +56,17 @@ public record ClosedLoop(
         if (joinOver != null) {
             Quantities.requirePositive("joinOver", joinOver);
         }
+    }
+
+    /** Creates a closed loop that starts at the given time, whether or not the cluster serves by then. */
+    public ClosedLoop(
+            int outstanding,
+            DurationDistribution thinkTime,
+            Duration start,
+            @Nullable Duration stop,
+            OperationMix operations,
+            @Nullable Duration joinOver) {
+        this(outstanding, thinkTime, start, stop, operations, joinOver, UnsetFields.NONE);
     }
 
     /** Creates a closed loop whose clients all start at once. */
@@ -61,19 +85,19 @@ public record ClosedLoop(
         this(outstanding, DurationDistribution.constant(thinkTime), start, stop, operations);
     }
 
-    /** Returns a copy that starts at the given time of the run. */
+    /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public ClosedLoop startingAt(Duration time) {
         return new ClosedLoop(outstanding, thinkTime, time, stop, operations, joinOver);
     }
 
     /** Returns a copy that stops invoking operations at the given time of the run. */
     public ClosedLoop until(Duration time) {
-        return new ClosedLoop(outstanding, thinkTime, start, time, operations, joinOver);
+        return new ClosedLoop(outstanding, thinkTime, start, time, operations, joinOver, unset);
     }
 
     /** Returns a copy with the given operation mix, such as {@link Workloads#uniformKeys}. */
     public ClosedLoop withOperations(OperationMix mix) {
-        return new ClosedLoop(outstanding, thinkTime, start, stop, mix, joinOver);
+        return new ClosedLoop(outstanding, thinkTime, start, stop, mix, joinOver, unset);
     }
 
     /** Returns a copy in which a client waits for {@code time} between a response and its next operation. */
@@ -83,12 +107,18 @@ public record ClosedLoop(
 
     /** Returns a copy with think times sampled from the given distribution. */
     public ClosedLoop withThinkTime(DurationDistribution time) {
-        return new ClosedLoop(outstanding, time, start, stop, operations, joinOver);
+        return new ClosedLoop(outstanding, time, start, stop, operations, joinOver, unset);
     }
 
     /** Returns a copy whose clients start one by one, evenly spread over {@code time}. */
     public ClosedLoop joiningOver(Duration time) {
-        return new ClosedLoop(outstanding, thinkTime, start, stop, operations, time);
+        return new ClosedLoop(outstanding, thinkTime, start, stop, operations, time, unset);
+    }
+
+    @Internal
+    @Override
+    public boolean awaitsCluster() {
+        return unset.contains(Workloads.START);
     }
 
     @Override

@@ -30,6 +30,7 @@ final class ClosedLoopLoad implements ClientLoad {
     private final int outstanding;
     private final Distribution thinkNanos;
     private final long joinNanos;
+    private final boolean awaitsCluster;
     private final LoadWindow window;
     private final Invoker invoker;
     private final OperationSource source;
@@ -40,6 +41,7 @@ final class ClosedLoopLoad implements ClientLoad {
         this.outstanding = workload.outstanding();
         this.thinkNanos = workload.thinkTime().nanos();
         this.joinNanos = workload.joinOver() == null ? 0 : workload.joinOver().toNanos();
+        this.awaitsCluster = workload.awaitsCluster();
         this.window = window;
         this.invoker = invoker;
         this.source = new OperationSource(seed, workload.operations(), groups, invoker.initialRecords());
@@ -140,17 +142,31 @@ final class ClosedLoopLoad implements ClientLoad {
             thinking--;
             if (invoker.routesByKey()) {
                 invokeAtOwner(host);
-                return;
+            } else if (!isHeld(host, client)) {
+                firstId = Math.min(firstId, invoker.nextId(client));
+                inFlight += invoker.invoke(host, client, source, TraceRow.ANY, LoadGate.OPEN) ? 1 : 0;
             }
-            firstId = Math.min(firstId, invoker.nextId(client));
-            if (invoker.invoke(host, client, source)) {
-                inFlight++;
+        }
+
+        /** Returns whether this slot has to wait for the group of a client. If so, the gate runs it again. */
+        private boolean isHeld(Host host, int invoking) {
+            if (!awaitsCluster || !invoker.isHeld(host, invoking, invoker.gate)) {
+                return false;
             }
+            thinking++;
+            invoker.gate.defer(host, invoking, atNanos -> {
+                thinking--;
+                schedule(host, atNanos);
+            });
+            return true;
         }
 
         private void invokeAtOwner(Host host) {
             KeyValueOperation operation = invoker.generate(client, source);
             Loop owner = loops[invoker.clientFor(client, operation)];
+            if (isHeld(host, owner.client)) {
+                return;
+            }
             owner.firstId = Math.min(owner.firstId, invoker.nextId(owner.client));
             if (invoker.invokeIfUp(host, owner.client, operation)) {
                 owner.inFlight++;

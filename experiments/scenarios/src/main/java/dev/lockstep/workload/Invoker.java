@@ -27,6 +27,9 @@ final class Invoker {
 
     private long firstId;
 
+    /** Holds the loops that wait for the cluster. */
+    LoadGate gate = LoadGate.OPEN;
+
     /** Multiplies the rate of open loops. */
     double loadFactor = 1;
 
@@ -40,6 +43,10 @@ final class Invoker {
         this.nextIndex = new long[cluster.clients()];
     }
 
+    int groups() {
+        return invoked.length;
+    }
+
     InitialRecords initialRecords() {
         return cluster.initialRecords();
     }
@@ -49,25 +56,31 @@ final class Invoker {
     }
 
     /**
-     * Invokes a client's next operation unless the client is down, and returns whether it did. With
+     * Invokes a client's next operation unless the client is down or the gate holds it, and returns whether it did. With
      * {@link Routing#KEY}, the client that {@link #clientFor} returns invokes it instead.
+     *
+     * @param row the fields that a trace specifies
      */
-    boolean invoke(Host host, int client, OperationSource source) {
-        return invoke(host, client, source, TraceRow.ANY);
-    }
-
-    /** Like {@link #invoke(Host, int, OperationSource)}, with the fields that a trace row specifies. */
-    boolean invoke(Host host, int client, OperationSource source, TraceRow row) {
+    boolean invoke(Host host, int client, OperationSource source, TraceRow row, LoadGate gate) {
         if (routesByKey) {
             KeyValueOperation operation = source.operation(client, nextIndex[client]++, row);
-            return invokeIfUp(host, clientFor(client, operation), operation);
-        }
-        int node = nodeOf(client);
-        if (!host.isUp(node)) {
+            int owner = clientFor(client, operation);
+            return !isHeld(host, owner, gate) && invokeIfUp(host, owner, operation);
+        } else if (!isUp(host, client)) {
             return false;
         }
-        invoke(host, node, source.operation(client, nextIndex[client]++, row));
+        // A held arrival uses its index, so that later ones get the same operations however long the start-up takes.
+        long index = nextIndex[client]++;
+        if (isHeld(host, client, gate)) {
+            return false;
+        }
+        invoke(host, nodeOf(client), source.operation(client, index, row));
         return true;
+    }
+
+    /** Returns whether a gate holds a client's next operation. If not, the caller must invoke it unless the client is down. */
+    boolean isHeld(Host host, int client, LoadGate gate) {
+        return !gate.isOpen(client) && isUp(host, client) && !gate.admits(host, client, nextId(client));
     }
 
     /** Generates a client's next operation without invoking it. */

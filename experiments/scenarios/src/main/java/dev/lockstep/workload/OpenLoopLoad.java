@@ -17,6 +17,7 @@ final class OpenLoopLoad implements ClientLoad {
     private static final double MAX_GAP_NANOS = 0x1p61;
 
     private final Arrivals arrivals;
+    private final boolean awaitsCluster;
     private final LoadWindow window;
     private final Invoker invoker;
     private final OperationSource source;
@@ -28,6 +29,7 @@ final class OpenLoopLoad implements ClientLoad {
 
     OpenLoopLoad(OpenLoop workload, LoadWindow window, int clients, int groups, long seed, Invoker invoker) {
         this.arrivals = workload.arrivals();
+        this.awaitsCluster = workload.awaitsCluster();
         this.window = window;
         this.invoker = invoker;
         this.source = new OperationSource(seed, workload.operations(), groups, invoker.initialRecords());
@@ -71,7 +73,7 @@ final class OpenLoopLoad implements ClientLoad {
 
         @Override
         public void run(Host host) {
-            invoker.invoke(host, client, source);
+            invoker.invoke(host, client, source, TraceRow.ANY, awaitsCluster ? invoker.gate : LoadGate.OPEN);
             scheduleNext(host);
         }
 

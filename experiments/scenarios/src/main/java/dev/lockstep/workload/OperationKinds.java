@@ -81,21 +81,15 @@ public final class OperationKinds {
     public static Workload restrict(Workload workload, Set<OperationKind> allowed) {
         if (allowed.isEmpty()) {
             return IDLE;
-        } else if (workload instanceof OpenLoop open) {
-            return new OpenLoop(
-                    open.arrivals(), open.rate(), open.start(), open.stop(), restrict(open.operations(), allowed));
-        } else if (workload instanceof ClosedLoop closed) {
-            OperationMix mix = restrict(closed.operations(), allowed);
-            return new ClosedLoop(
-                    closed.outstanding(), closed.thinkTime(), closed.start(), closed.stop(), mix, closed.joinOver());
-        } else if (workload instanceof Phases phases) {
-            return new Phases(phases.phases().stream()
-                    .map(phase -> restrict(phase, allowed))
-                    .toList());
-        } else if (workload instanceof Renewals renewals && renewals.load() != null) {
-            return renewals.withLoad(restrict(renewals.load(), allowed));
         }
-        return workload;
+        return Workloads.mapParts(workload, part -> {
+            if (part instanceof OpenLoop open) {
+                return open.withOperations(restrict(open.operations(), allowed));
+            }
+            return part instanceof ClosedLoop closed
+                    ? closed.withOperations(restrict(closed.operations(), allowed))
+                    : part;
+        });
     }
 
     private static OperationMix restrict(OperationMix mix, Set<OperationKind> allowed) {

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Shorthand;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,12 @@ public record Phases(List<Workload> phases) implements Workload {
     @Override
     public Duration start() {
         return phases.get(0).start();
+    }
+
+    @Internal
+    @Override
+    public boolean awaitsCluster() {
+        return phases.get(0).awaitsCluster();
     }
 
     @Override

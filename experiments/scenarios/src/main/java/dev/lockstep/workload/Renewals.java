@@ -106,6 +106,12 @@ public record Renewals(
         return load != null && load.isOpen();
     }
 
+    @Internal
+    @Override
+    public boolean awaitsCluster() {
+        return load != null && load.awaitsCluster();
+    }
+
     @Override
     public boolean isSteady() {
         return load != null && load.isSteady() && load.start().equals(start) && Objects.equals(load.stop(), stop);

@@ -40,7 +40,7 @@ final class TraceLoad implements ClientLoad, HostAction {
     public void run(Host host) {
         TraceRow row = rows.get(next);
         int client = row.client() == TraceRow.NEXT ? next % clients : row.client();
-        invoker.invoke(host, client, source, row);
+        invoker.invoke(host, client, source, row, LoadGate.OPEN);
         next++;
         scheduleNext(host);
     }

@@ -73,18 +73,14 @@ public final class TraceRepeats {
     public static Workload asIn(int revision, Workload workload) {
         if (RuntimeFeature.TRACE_REPEATS.isIn(revision)) {
             return workload;
-        } else if (workload instanceof Phases all) {
-            return RecordCopy.with(
-                    all,
-                    "phases",
-                    all.phases().stream().map(phase -> asIn(revision, phase)).toList());
-        } else if (workload instanceof Renewals renewals && renewals.load() != null) {
-            return RecordCopy.with(renewals, "load", asIn(revision, renewals.load()));
-        } else if (workload instanceof Trace trace) {
-            TraceRepeats repeats = trace.lines().repeats();
-            return repeats == null ? trace : RecordCopy.with(trace, "csv", repeats.ignoredIn(trace.csv()));
         }
-        return workload;
+        return Workloads.mapParts(workload, part -> {
+            if (part instanceof Trace trace) {
+                TraceRepeats repeats = trace.lines().repeats();
+                return repeats == null ? trace : RecordCopy.with(trace, "csv", repeats.ignoredIn(trace.csv()));
+            }
+            return part;
+        });
     }
 
     /** Renames the column, so that the note on ignored columns also gives the reason. */

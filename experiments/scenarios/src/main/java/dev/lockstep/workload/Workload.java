@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,8 +9,17 @@ import org.jspecify.annotations.Nullable;
 /** The load on a system: which operations its clients invoke, and when. */
 public sealed interface Workload permits OpenLoop, ClosedLoop, Trace, Phases, Script, Renewals {
 
-    /** Returns the time of the run at which clients start invoking operations. */
+    /**
+     * Returns the time of the run at which clients start invoking operations. A loop that sets none starts at 1 s, but
+     * invokes one operation at a time until the cluster has served one.
+     */
     Duration start();
+
+    /** Returns whether the load sets no start, and therefore waits for the cluster's first success. */
+    @Internal
+    default boolean awaitsCluster() {
+        return false;
+    }
 
     /**
      * Returns the time of the run at which clients stop invoking operations, or null to continue until the run ends.

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -125,6 +126,16 @@ public final class WorkloadDriver implements Observer, PartitionedObserver {
         return workload instanceof OpenLoop;
     }
 
+    /**
+     * Holds the loops that set no start until their group has served a request. Called before {@link #start}.
+     *
+     * @param releaseNanos maps the time of a group's first request to the time at which its load starts even without a success
+     */
+    @Internal
+    public void awaitCluster(LongUnaryOperator releaseNanos) {
+        invoker.gate = new LoadGate(invoker.groups(), releaseNanos);
+    }
+
     /** Makes up for the first operations of a closed loop if shuffled ties place them before the boot of their client. */
     @Internal
     public void refillAtBoot() {
@@ -165,6 +176,9 @@ public final class WorkloadDriver implements Observer, PartitionedObserver {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (!hosts.isEmpty() && cluster.isClient(node)) {
             int client = node - cluster.replicas();
+            if (event instanceof ClientEvent ofOperation) {
+                invoker.gate.observe(timeNanos, client, ofOperation);
+            }
             for (ClientLoad load : loads) {
                 load.observe(hosts.get(client), timeNanos, client, event);
             }

@@ -4,16 +4,19 @@ import dev.lockstep.data.RecordCopy;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * Static factories for workloads. By default, a workload runs from 1 s until the end of the run, with half reads and
- * half 100-byte puts on 10,000 keys. Rates are in operations per second, summed over all clients.
+ * Static factories for workloads. By default, a workload runs from its {@linkplain Workload#start() start} until the end of the run,
+ * with half reads and half 100-byte puts on 10,000 keys. Rates are in operations per second, summed over all clients.
  *
  * <pre>{@code
  * Workloads.openLoop(500).until(Duration.ofSeconds(50)).withOperations(Workloads.uniformKeys(100).withReadShare(0.9))
  * }</pre>
  */
 public final class Workloads {
+
+    static final String START = "start";
 
     /** The mix of a loop whose author has chosen none. Only its identity tells it from an equal mix that was chosen. */
     private static final OperationMix UNSET_MIX = OperationMix.defaults();
@@ -102,18 +105,32 @@ public final class Workloads {
     @Internal
     @SuppressWarnings("ReferenceEquality")
     public static Workload withDefaultMix(Workload workload, OperationMix mix) {
-        if (workload instanceof OpenLoop open && open.operations() == UNSET_MIX) {
-            return open.withOperations(mix);
-        } else if (workload instanceof ClosedLoop closed && closed.operations() == UNSET_MIX) {
-            return closed.withOperations(mix);
-        } else if (workload instanceof Phases phases) {
-            return new Phases(phases.phases().stream()
-                    .map(phase -> withDefaultMix(phase, mix))
-                    .toList());
-        } else if (workload instanceof Renewals renewals && renewals.load() != null) {
-            return renewals.withLoad(withDefaultMix(renewals.load(), mix));
+        return mapParts(workload, part -> {
+            if (part instanceof OpenLoop open && open.operations() == UNSET_MIX) {
+                return open.withOperations(mix);
+            }
+            return part instanceof ClosedLoop closed && closed.operations() == UNSET_MIX
+                    ? closed.withOperations(mix)
+                    : part;
+        });
+    }
+
+    /** Returns a workload whose loops start at their time, without waiting for the cluster. */
+    @Internal
+    public static Workload withFixedStart(Workload workload) {
+        return mapParts(
+                workload,
+                part -> part.awaitsCluster() ? (Workload) RecordCopy.with((Record) part, START, part.start()) : part);
+    }
+
+    /** Replaces each loop, trace and script of a workload. */
+    static Workload mapParts(Workload workload, UnaryOperator<Workload> replacement) {
+        if (workload instanceof Phases phases) {
+            return new Phases(phases.phases().stream().map(replacement).toList());
+        } else if (workload instanceof Renewals renewals) {
+            return renewals.load() == null ? renewals : renewals.withLoad(mapParts(renewals.load(), replacement));
         }
-        return workload;
+        return replacement.apply(workload);
     }
 
     private static OpenLoop openLoop(Rate rate) {

@@ -6,16 +6,18 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Roles;
 import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.LoadPeriods;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
@@ -29,7 +31,10 @@ class AvailabilityTest {
 
     private static final long MILLI = 1_000_000;
 
+    private Duration roundTrip = Duration.ofMillis(1);
     private ClientMeasure clients;
+    private Disturbances disturbances;
+    private int firstClient;
     private Availability availability = measuredFrom(0);
     private int client = 1;
     private long nextId;
@@ -48,7 +53,8 @@ class AvailabilityTest {
         assertThat(report(60_000)).containsEntry("downtimeSeconds", above(8.0));
         serve(30_000, 31_000);
         assertThat(report(60_000)).containsEntry("downtimeSeconds", 8.0).containsEntry("outages", 1L);
-        assertThat(availability.outages(60_000 * MILLI).get(0).resumedNanos()).isEqualTo(30_002 * MILLI);
+        assertThat(availability.interruptions(60_000 * MILLI).get(0).resumedNanos())
+                .isEqualTo(30_002 * MILLI);
     }
 
     @Test
@@ -85,20 +91,55 @@ class AvailabilityTest {
     }
 
     @Test
-    void anOutageDoesNotBecomeItsOwnThreshold() {
-        fault(0);
-        succeed(8_000, invoke(0));
-        assertThat(report(10_000)).containsEntry("downtimeSeconds", 8.0).containsEntry("availability", 0.0);
+    void aWaitWithinTheLimitIsNoInterruptionWithoutAFault() {
+        serve(0, 2_000);
+        succeed(3_000, invoke(2_000));
+        assertThat(report(4_000)).containsEntry("downtimeSeconds", 0.0).containsEntry("longestUnservedSeconds", 1.0);
+        succeed(5_001, invoke(4_000));
+        assertThat(report(6_000)).containsEntry("downtimeSeconds", 1.001);
     }
 
     @Test
-    void aLongRunOfSlowOperationsHasOnlyItsRealOutage() {
-        fault(0);
-        succeed(20_000, invoke(0));
-        for (int at = 20_000; at < 80_000_000; at += 2_000) {
-            succeed(at + 1_500, invoke(at));
-        }
-        assertThat(report(80_000_000)).containsEntry("downtimeSeconds", 20.0).containsEntry("availability", 0.0);
+    void afterAFaultTheThresholdAppliesUntilANewRequestIsServed() {
+        serve(0, 2_000);
+        long earlier = invoke(2_000);
+        fault(2_001);
+        succeed(2_051, earlier);
+        succeed(2_400, invoke(2_100));
+        succeed(3_400, invoke(2_500));
+        assertThat(report(4_000))
+                .containsEntry("outageThresholdSeconds", 0.05)
+                .containsEntry("interruptions", 2L)
+                .containsEntry("downtimeSeconds", 0.351);
+    }
+
+    @Test
+    void theLimitsFollowTheLongestRoundTrip() {
+        roundTrip = Duration.ofMillis(600);
+        availability = measuredFrom(0);
+        serve(0, 2_000);
+        fault(2_000);
+        succeed(2_600, invoke(2_000));
+        succeed(4_800, invoke(3_000));
+        assertThat(report(5_000)).containsEntry("outageThresholdSeconds", 0.6).containsEntry("downtimeSeconds", 0.0);
+        succeed(6_801, invoke(5_000));
+        assertThat(report(7_000)).containsEntry("downtimeSeconds", 1.801);
+    }
+
+    @Test
+    void successesThatAreAllLateAreOneInterruption() {
+        serve(0, 2_000);
+        long first = invoke(2_000);
+        long second = invoke(2_500);
+        long third = invoke(3_000);
+        succeed(3_200, first);
+        succeed(4_000, second);
+        succeed(4_900, third);
+        assertThat(report(9_000)).containsEntry("interruptions", 1L).containsEntry("longestDowntimeSeconds", 2.9);
+        serve(9_000, 9_100);
+        assertThat(report(9_100)).containsEntry("longestDowntimeSeconds", 2.9);
+        assertThat(availability.interruptions(9_100 * MILLI).get(0).resumedNanos())
+                .isEqualTo(4_900 * MILLI);
     }
 
     @Test
@@ -130,9 +171,9 @@ class AvailabilityTest {
     @Test
     void aRequestThatIsLostWithItsClientCountsOnlyIfItWasOverdue() {
         serve(0, 300);
-        invoke(1_000);
-        invoke(2_400);
-        emit(2_500, new NodeLifecycle.Crashed(DiskFate.KEEP));
+        invoke(2_000);
+        invoke(3_400);
+        emit(3_500, new NodeLifecycle.Crashed(DiskFate.KEEP));
         assertThat(report(60_000)).containsEntry("availability", 0.75).containsEntry("longestUnservedSeconds", 1.5);
     }
 
@@ -141,8 +182,8 @@ class AvailabilityTest {
         serve(0, 300);
         client = 2;
         serve(300, 400);
-        emit(1_000, new ClientEvent.Invoked(nextId++, new KeyValueOperation.Delete("k")));
-        assertThat(report(9_000))
+        emit(2_000, new ClientEvent.Invoked(nextId++, new KeyValueOperation.Delete("k")));
+        assertThat(report(10_000))
                 .containsEntry("availability", 0.8)
                 .containsEntry("readAvailability", 1.0)
                 .containsEntry("getAvailability", 1.0)
@@ -164,18 +205,18 @@ class AvailabilityTest {
         assertThat(report(7_000))
                 .containsEntry("startupSeconds", 5.0)
                 .containsEntry("availability", 1.0)
-                .containsEntry("longestUnservedSeconds", 0.5)
+                .containsEntry("longestUnservedSeconds", 0.002)
                 .containsEntry("outages", 0L);
     }
 
     @Test
-    void aFaultEndsTheStartUp() {
+    void aFaultDuringTheStartUpCountsOnceTheFirstRequestHasMissedItsDeadline() {
         long first = invoke(0);
-        fault(1_000);
+        fault(200);
         succeed(5_000, first);
         serve(6_000, 6_300);
         assertThat(report(7_000))
-                .containsEntry("startupSeconds", 1.0)
+                .containsEntry("startupSeconds", 5.0)
                 .containsEntry("availability", 0.75)
                 .containsEntry("downtimeSeconds", 4.0);
     }
@@ -187,7 +228,7 @@ class AvailabilityTest {
         serve(998, 5_000);
         assertThat(report(5_000))
                 .containsEntry("worstClientAvailability", 0.0)
-                .containsEntry("longestUnservedSeconds", above(4.0));
+                .containsEntry("longestUnservedSeconds", above(3.0));
     }
 
     @Test
@@ -222,21 +263,37 @@ class AvailabilityTest {
             succeed(at + 102, invoke(at + 100));
         }
         assertThat(report(30_000))
-                .containsEntry("downtimeSeconds", 0.102)
+                .containsEntry("downtimeSeconds", 0.0)
                 .containsEntry("longestUnservedSeconds", above(28.0));
     }
 
     @Test
-    void shortInterruptionsCountOncePerFaultAndLongOnesEach() {
+    void anOvertakenClientCountsAgainWhenTheOtherCrashes() {
+        serve(0, 2_000);
+        client = 2;
+        invoke(2_000);
+        client = 1;
+        succeed(2_003, invoke(2_001));
+        assertThat(report(9_000)).containsEntry("downtimeSeconds", 0.0);
+        emit(3_000, new NodeLifecycle.Crashed(DiskFate.KEEP));
+        assertThat(report(9_000)).containsEntry("downtimeSeconds", above(6.0));
+    }
+
+    @Test
+    void interruptionsLessThanASecondApartAreOneOutageAsLongAsTheLongest() {
         serve(0, 10_000);
-        for (int at : new int[] {10_000, 15_000}) {
-            fault(at);
-            succeed(at + 500, invoke(at));
-            succeed(at + 2_500, invoke(at + 2_000));
-        }
-        assertThat(report(20_000)).containsEntry("outages", 2L).containsEntry("downtimeSeconds", 2.0);
-        succeed(22_000, invoke(20_000));
-        assertThat(report(22_000)).containsEntry("outages", 3L);
+        succeed(11_200, invoke(10_000));
+        serve(11_300, 12_100);
+        fault(12_100);
+        succeed(12_200, invoke(12_100));
+        assertThat(report(12_200))
+                .containsEntry("interruptions", 2L)
+                .containsEntry("outages", 1L)
+                .containsEntry("downtimeSecondsP50", 1.2)
+                .containsEntry("downtimeSeconds", 1.3);
+        fault(13_200);
+        succeed(13_400, invoke(13_200));
+        assertThat(report(13_400)).containsEntry("outages", 2L).containsEntry("downtimeSecondsP50", 0.2);
     }
 
     @Test
@@ -244,7 +301,7 @@ class AvailabilityTest {
         long first = write(0);
         serve(0, 5_000);
         succeed(5_000, first);
-        assertThat(report(5_000)).doesNotContainKey("longestWithoutWriteSeconds");
+        assertThat(report(5_000)).containsEntry("longestWithoutWriteSeconds", 0.0);
         long second = write(20_000);
         serve(20_000, 23_000);
         assertThat(report(23_000)).containsEntry("longestWithoutWriteSeconds", above(3.0));
@@ -277,14 +334,14 @@ class AvailabilityTest {
     }
 
     private Availability measure(int groups, long fromMillis, Workload workload) {
-        clients = new ClientMeasure(new Cluster(1, 2), groups, Duration.ofMillis(fromMillis), Duration.ZERO, null);
-        return new Availability(
-                clients,
-                node -> "",
-                workload,
-                Deadline.DEFAULT,
-                ObservedPeriod.WHOLE_RUN,
-                new OutageCauses(NetworkConfig.defaults()));
+        Cluster cluster = new Cluster(groups, 2);
+        Duration from = Duration.ofMillis(fromMillis);
+        Deadline deadline = Deadline.of(Deadline.DEFAULT);
+        WindowBounds bounds = new WindowBounds(LoadPeriods.since(from), groups, false, deadline, 0, 0);
+        firstClient = groups;
+        clients = new ClientMeasure(cluster, groups, from, Duration.ZERO, null, bounds);
+        disturbances = new Disturbances(GroupIds.of(groups, cluster), Roles.NONE, clients);
+        return new Availability(clients, disturbances, workload, roundTrip, deadline, ObservedPeriod.WHOLE_RUN);
     }
 
     private void fault(long at) {
@@ -292,11 +349,7 @@ class AvailabilityTest {
                 Duration.ofMillis(at),
                 Duration.ofSeconds(1),
                 List.of(List.of(NodeTarget.node(0)), List.of(NodeTarget.node(1))));
-        clients.bounds()
-                .startup()
-                .setFirstFault(Math.min(at * MILLI, clients.bounds().startup().firstFaultNanos()));
-        availability.causes().faultChanged(at * MILLI);
-        availability.observe(at * MILLI, -1, new FaultEvent.Began(0, partition));
+        disturbances.observe(at * MILLI, -1, new FaultEvent.Began(0, partition));
     }
 
     private void serve(long from, long until) {
@@ -315,7 +368,7 @@ class AvailabilityTest {
     }
 
     private void emit(long at, ProtocolEvent event) {
-        clients.observe(at * MILLI, client, event);
+        clients.observe(at * MILLI, firstClient + client - 1, event);
     }
 
     private Map<String, Number> report(long end) {

@@ -144,7 +144,7 @@ record GrowthPlan(Scenario base) {
 
     private Workload tenfoldLoad() {
         OpenLoop load = (OpenLoop) base.workload();
-        return new OpenLoop(load.arrivals(), Size.FACTOR * steadyRate(), load.start(), load.stop(), load.operations());
+        return load.withRate(Rate.steady(Size.FACTOR * steadyRate()));
     }
 
     /** Returns the most replicas of the base run that can fail while a Byzantine quorum remains. */
@@ -209,7 +209,7 @@ record GrowthPlan(Scenario base) {
                 && load.start().compareTo(start) <= 0) {
             double rate = steady.perSecond();
             Rate spike = new Rate.Spike(rate, OVERLOAD_RATE_FACTOR * rate, start.minus(load.start()), lasts);
-            return new OpenLoop(load.arrivals(), spike, load.start(), load.stop(), load.operations());
+            return load.withRate(spike);
         }
         return base.workload();
     }

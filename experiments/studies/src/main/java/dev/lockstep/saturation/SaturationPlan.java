@@ -77,9 +77,7 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
     /** Returns the scenario with the given offered load. */
     Scenario at(double rate) {
         OpenLoop loop = (OpenLoop) scenario.workload();
-        return scenario.toBuilder()
-                .workload(new OpenLoop(loop.arrivals(), rate, loop.start(), loop.stop(), loop.operations()))
-                .build();
+        return scenario.toBuilder().workload(loop.withRate(Rate.steady(rate))).build();
     }
 
     RateLattice lattice() {

@@ -272,7 +272,7 @@ public final class ScorecardBuilder {
         }
         return lowest.equals(own)
                 ? load
-                : new OpenLoop(lowest.arrivals(), lowest.perSecond(), load.start(), load.stop(), load.operations());
+                : load.withArrivals(lowest.arrivals()).withRate(Rate.steady(lowest.perSecond()));
     }
 
     private static OperationMix mixOf(Workload workload) {

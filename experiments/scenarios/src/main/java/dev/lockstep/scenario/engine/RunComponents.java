@@ -165,6 +165,9 @@ final class RunComponents implements CheckedRun {
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
         this.measurements = new RunMeasurements(this, measureFrom, loadEnd());
+        if (scenario.workload().awaitsCluster()) {
+            workload.awaitCluster(measurements.window().plannedOpeningNanos());
+        }
         this.unappliedOverrides = new UnappliedOverrides(scenario);
         this.controlLoops = Stream.ofNullable(scenario.controllers())
                 .flatMap(List::stream)

@@ -1,13 +1,13 @@
 package dev.lockstep.scenario.results;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.collect.Lists;
 import dev.lockstep.fault.GroupRole;
 import dev.lockstep.host.WorkerPlan;
 import dev.lockstep.measure.Availability;
-import dev.lockstep.measure.Availability.Outage;
-import dev.lockstep.measure.WindowBounds;
+import dev.lockstep.measure.Interruption;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
@@ -19,7 +19,6 @@ import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
-import dev.lockstep.workload.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,32 +90,20 @@ final class CaveatCollector {
         if (window == null) {
             return caveats;
         }
+        double startup = metrics.getOrDefault(Availability.STARTUP, 0).doubleValue();
+        if (startup > WindowCollector.deadlineOf(scenario).nanos() / NANOS_PER_SECOND) {
+            caveats.add(
+                    new RunNote(window.includesStartup() ? Kind.STARTUP_IN_WINDOW : Kind.LONG_STARTUP, "", startup));
+        }
         if (!window.wholeRun()) {
-            startup(window, metrics).ifPresent(caveats::add);
             faultsOutside(window, faults).ifPresent(caveats::add);
             long backlog = measurements.window().drainedBacklog();
             if (backlog > 0) {
                 caveats.add(new RunNote(Kind.STARTUP_BACKLOG, "", (double) backlog));
             }
         }
-        retryTimeout().ifPresent(caveats::add);
+        retryTimeout(window).ifPresent(caveats::add);
         return caveats;
-    }
-
-    private Optional<RunNote> startup(WindowResult window, Map<String, Number> metrics) {
-        MeasurementWindow set = scenario.window();
-        WindowBounds bounds = measurements.clientMeasure().bounds();
-        double seconds = bounds.startupNanos() / NANOS_PER_SECOND;
-        boolean isFixed = (set != null && set.from() != null) || scenario.workload() instanceof Script;
-        if (isFixed
-                || seconds <= metrics.getOrDefault(Availability.THRESHOLD, 0).doubleValue()) {
-            return Optional.empty();
-        } else if (window.includesStartup()) {
-            return Optional.of(new RunNote(Kind.STARTUP_IN_WINDOW, "", seconds));
-        }
-        return bounds.startupNanos() > bounds.load().nanosBetween(0, Long.MAX_VALUE) / 2
-                ? Optional.of(new RunNote(Kind.LONG_STARTUP, "", seconds))
-                : Optional.empty();
     }
 
     private Optional<RunNote> faultsOutside(WindowResult window, List<FaultWindow> faults) {
@@ -130,7 +117,7 @@ final class CaveatCollector {
                 .filter(fault -> (fault.fromSeconds() < from
                                 && (fault.fromSeconds() > loadStart || fault.untilSeconds() <= from))
                         || fault.fromSeconds() >= until
-                        // a harmless fault under load does not open the window
+                        // a fault during a short start-up does not open the window
                         || (fault.untilSeconds() > loadStart && fault.untilSeconds() < window.fromSeconds()))
                 .count();
         return outside == 0
@@ -139,20 +126,19 @@ final class CaveatCollector {
     }
 
     /** Explains the longest outage, if it ended after a change of leader. */
-    private Optional<RunNote> retryTimeout() {
-        Availability availability = measurements.availability();
-        Outage longest = availability.outages(endNanos).stream()
-                .max(Comparator.comparingLong(Outage::nanos))
+    private Optional<RunNote> retryTimeout(WindowResult window) {
+        long latencyNanos = Math.round(window.requests().latency().p50Millis() * NANOS_PER_MILLI);
+        Interruption longest = measurements.availability().interruptions(endNanos).stream()
+                .max(Comparator.comparingLong(Interruption::nanos))
                 .orElse(null);
-        if (longest == null || longest.resumedNanos() == Availability.NEVER) {
+        if (longest == null || longest.isOpen()) {
             return Optional.empty();
         }
         return elections.getOrDefault(longest.group(), List.of()).stream()
                 .filter(election -> election.count() > 1 && election.timeNanos() <= longest.untilNanos())
                 .reduce((earlier, later) -> later)
                 .flatMap(election -> RetryTimeout.of(scenario)
-                        .flatMap(timeout ->
-                                timeout.explain(longest, election.timeNanos(), availability.ordinaryLatencyNanos())));
+                        .flatMap(timeout -> timeout.explain(longest, election.timeNanos(), latencyNanos)));
     }
 
     /** A leader counts until its successor is elected. */

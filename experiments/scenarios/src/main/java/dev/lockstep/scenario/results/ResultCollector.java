@@ -35,7 +35,6 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.CheckedRun;
-import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -333,7 +332,7 @@ public final class ResultCollector {
     /** Returns the start of the workload or of the measurement, whichever is later. */
     private long fromNanos() {
         return Math.max(
-                scenario.workload().start().toNanos(),
+                measurements.window().loadStartNanos(),
                 measurements.clientMeasure().fromNanos());
     }
 
@@ -348,19 +347,23 @@ public final class ResultCollector {
 
     private void addFaultImpacts(RunResultBuilder result) {
         SuccessTimeline successes = measurements.successes();
-        if (successes == null || scenario.clients() == 0) {
+        if (successes == null
+                || scenario.clients() == 0
+                || faultOutcomes.effective().faults().isEmpty()) {
             result.faultImpacts = List.of();
             return;
         }
-        Workload workload = scenario.workload();
-        long startNanos = workload.start().toNanos();
-        long stopNanos = untilNanos();
-        FaultImpactAnalysis analysis =
-                new FaultImpactAnalysis(measurements.availability(), successes, startNanos, stopNanos, endNanos);
-        result.faultImpacts = analysis.of(faultOutcomes.effective(), scenario.cluster());
+        FaultImpactAnalysis analysis = new FaultImpactAnalysis(
+                measurements.availability(),
+                successes,
+                faultOutcomes.effective(),
+                measurements.window().loadStartNanos(),
+                untilNanos(),
+                endNanos);
+        result.faultImpacts = analysis.impacts(scenario.cluster());
         // otherwise the metric derives from the impacts
-        Number longest = analysis.longestOutageSeconds(faultOutcomes.effective());
-        if (!result.faultImpacts.isEmpty() && !longest.equals(FaultImpact.longestOutageSeconds(result.faultImpacts))) {
+        Number longest = analysis.longestOutageSeconds();
+        if (!longest.equals(FaultImpact.longestOutageSeconds(result.faultImpacts))) {
             result.measures.put("outageMaxSeconds", longest);
         }
     }

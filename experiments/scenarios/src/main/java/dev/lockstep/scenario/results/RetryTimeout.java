@@ -7,7 +7,7 @@ import com.google.common.collect.MapMaker;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.measure.Availability.Outage;
+import dev.lockstep.measure.Interruption;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.replication.ReplicationProtocol;
@@ -81,7 +81,7 @@ record RetryTimeout(
     }
 
     /** Returns a note if this timeout set the length of an outage, given the last election before its end. */
-    Optional<RunNote> explain(Outage outage, long electedNanos, long latencyNanos) {
+    Optional<RunNote> explain(Interruption outage, long electedNanos, long latencyNanos) {
         String subject = option + "=" + DurationText.format(timeout);
         long retryNanos = timeout.toNanos();
         long electionNanos = electedNanos - outage.fromNanos();

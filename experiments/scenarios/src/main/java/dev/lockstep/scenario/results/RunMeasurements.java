@@ -8,13 +8,11 @@ import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.AdministrationLog;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
-import dev.lockstep.measure.Deadline;
-import dev.lockstep.measure.FaultHarm;
+import dev.lockstep.measure.Disturbances;
 import dev.lockstep.measure.LeaseMeasure;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.ObservedPeriod;
-import dev.lockstep.measure.OutageCauses;
 import dev.lockstep.measure.PeakRecovery;
 import dev.lockstep.measure.ReplicaLag;
 import dev.lockstep.measure.ReportedMetrics;
@@ -22,7 +20,6 @@ import dev.lockstep.measure.StairsMeasure;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.measure.linearizability.StaleReads;
 import dev.lockstep.measure.linearizability.StreamedLinearizability;
-import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
@@ -39,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The observers that collect the metrics of one run: those of the protocol, and those that apply to every protocol. */
@@ -57,7 +53,7 @@ public final class RunMeasurements {
 
     private final @Nullable StairsMeasure stairs;
     private final Availability availability;
-    private final FaultHarm faultHarm;
+    private final Disturbances disturbances;
     private final ReplicaLag replicaLag;
     private final ClusterMeasurements ofCluster;
     private final List<Measure> protocolMeasures;
@@ -91,8 +87,11 @@ public final class RunMeasurements {
                 : new SuccessTimeline(scenario.workload().isOpen() && scenario.controllers() == null);
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
-        this.availability = newAvailability(scenario, clientMeasure, this::regionOf);
-        this.faultHarm = newFaultHarm(run, clientMeasure, availability);
+        this.disturbances = new Disturbances(
+                GroupIds.of(scenario.groups(), cluster),
+                cluster.clients() > 0 ? deployment.roles() : Roles.NONE,
+                clientMeasure);
+        this.availability = newAvailability(scenario, clientMeasure, disturbances);
         this.replicaLag = new ReplicaLag(
                 GroupIds.of(scenario.groups(), cluster),
                 scenario.duration(),
@@ -110,30 +109,15 @@ public final class RunMeasurements {
         }
     }
 
-    private static Availability newAvailability(Scenario scenario, ClientMeasure source, IntFunction<String> regionOf) {
+    private static Availability newAvailability(Scenario scenario, ClientMeasure source, Disturbances disturbances) {
         MeasurementWindow window = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
         return new Availability(
                 source,
-                regionOf,
+                disturbances,
                 scenario.workload(),
-                Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT),
-                ObservedPeriod.of(window.from(), window.until()),
-                new OutageCauses(scenario.network()));
-    }
-
-    private static FaultHarm newFaultHarm(CheckedRun run, ClientMeasure source, Availability availability) {
-        Scenario scenario = run.scenario();
-        Deployment<?> deployment = scenario.deployment();
-        boolean isDisturbed = run.isStepped()
-                || !run.plan().faults().faults().isEmpty()
-                || !run.plan().administration().isEmpty();
-        return new FaultHarm(
-                GroupIds.of(scenario.groups(), run.cluster()),
-                isDisturbed && scenario.clients() > 0 ? deployment.roles() : Roles.NONE,
-                deployment::newQuorum,
-                scenario.workload().start(),
-                source.bounds(),
-                availability.causes());
+                scenario.network().topology().longestRoundTrip(scenario.cluster()),
+                WindowCollector.deadlineOf(scenario),
+                ObservedPeriod.of(window.from(), window.until()));
     }
 
     /**
@@ -147,7 +131,7 @@ public final class RunMeasurements {
             underTest.accept(milestones);
         }
         underTest.accept(clientMeasure);
-        underTest.accept(faultHarm);
+        underTest.accept(disturbances);
         own.accept(administrationLog);
         if (successes != null) {
             own.accept(successes);
@@ -165,7 +149,7 @@ public final class RunMeasurements {
     public List<Observer> ofProtocol() {
         List<Observer> observers = new ArrayList<>(protocolMeasures);
         ofCluster.observer().ifPresent(observers::add);
-        observers.add(faultHarm);
+        observers.add(disturbances);
         if (milestones != null) {
             observers.add(milestones);
             observers.add(clientMeasure);
@@ -176,10 +160,6 @@ public final class RunMeasurements {
     /** Collects the metrics of a run that ended at this time. */
     public ReportedMetrics report(long endNanos) {
         return ReportedMetrics.of(measures, endNanos);
-    }
-
-    private String regionOf(int node) {
-        return scenario.network().topology() instanceof Topology.Regions regions ? regions.regionOf(node, cluster) : "";
     }
 
     /**
@@ -251,7 +231,7 @@ public final class RunMeasurements {
 
     /** Returns the throughput and latency at each step of a {@code stairs} load; empty for other loads. */
     List<LoadStep> loadSteps() {
-        return stairs == null ? List.of() : stairs.steps();
+        return stairs == null ? List.of() : stairs.stepsFrom(window.loadStartNanos());
     }
 
     List<Decision> decisions() {

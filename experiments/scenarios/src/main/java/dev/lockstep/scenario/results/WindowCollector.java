@@ -25,6 +25,7 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Peak;
 import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +36,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Sets up the measurement window of a run, and assembles its {@link WindowResult}. */
@@ -46,6 +49,7 @@ public final class WindowCollector {
     private static final int FEW_CLIENTS = 16;
 
     private final CheckedRun run;
+    private final ClientMeasure source;
     private final WindowBounds bounds;
     private final WindowMeasure requests;
     private final List<SpreadMeasure> spreads = new ArrayList<>();
@@ -53,10 +57,11 @@ public final class WindowCollector {
 
     WindowCollector(CheckedRun run, ClientMeasure source) {
         this.run = run;
+        this.source = source;
         this.bounds = source.bounds();
         this.requests = new WindowMeasure(
                 source,
-                Deadline.of(Objects.requireNonNullElse(run.scenario().deadline(), Deadline.DEFAULT)),
+                deadlineOf(run.scenario()),
                 run.scenario().workload().isSteady()
                         && Objects.requireNonNullElse(run.scenario().window(), MeasurementWindow.defaults())
                                         .from()
@@ -72,20 +77,51 @@ public final class WindowCollector {
     static WindowBounds bounds(CheckedRun run, Duration warmUp, Duration loadEnd) {
         Scenario scenario = run.scenario();
         MeasurementWindow window = Objects.requireNonNullElse(scenario.window(), MeasurementWindow.defaults());
-        List<Long> disturbancesNanos = new ArrayList<>();
-        run.plan()
-                .administration()
-                .forEach(action -> disturbancesNanos.add(action.at().toNanos()));
-        Peak.of(scenario.workload(), scenario.duration()).forEach(peak -> disturbancesNanos.add(peak.fromNanos()));
         boolean isFixed = window.from() != null || scenario.workload() instanceof Script;
         LoadPeriods load = window.periods(scenario.workload(), warmUp, loadEnd);
-        return new WindowBounds(
+        WindowBounds bounds = new WindowBounds(
                 load,
                 scenario.groups(),
                 isFixed,
+                deadlineOf(scenario),
                 protocolReadyNanos(scenario),
-                clientsReadyNanos(scenario, load),
-                disturbancesNanos);
+                clientsReadyNanos(scenario, load));
+        actionsAndPeaksNanos(run).forEach(bounds::disturbed);
+        return bounds;
+    }
+
+    static Deadline deadlineOf(Scenario scenario) {
+        return Deadline.of(Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT));
+    }
+
+    private static LongStream actionsAndPeaksNanos(CheckedRun run) {
+        Scenario scenario = run.scenario();
+        return LongStream.concat(
+                run.plan().administration().stream()
+                        .mapToLong(action -> action.at().toNanos()),
+                Peak.of(scenario.workload(), scenario.duration()).stream().mapToLong(Peak::fromNanos));
+    }
+
+    /**
+     * Returns a function from the time of a first request to the time at which the window opens if no request has succeeded. It
+     * reads only the plan, because it decides the run.
+     */
+    public LongUnaryOperator plannedOpeningNanos() {
+        MeasurementWindow window = run.scenario().window();
+        Duration from = window == null ? null : window.from();
+        long fixedNanos = from == null ? Availability.NEVER : from.toNanos();
+        long deadlineNanos = deadlineOf(run.scenario()).nanos();
+        LongStream faultsNanos = run.plan().faults().faults().stream()
+                .mapToLong(fault -> fault.at().toNanos());
+        long disturbedNanos =
+                LongStream.concat(faultsNanos, actionsAndPeaksNanos(run)).min().orElse(Availability.NEVER);
+        return firstNanos -> Math.min(fixedNanos, Math.max(disturbedNanos, firstNanos + deadlineNanos));
+    }
+
+    /** Returns the start of the workload, delayed by the time for which it waited for the cluster. */
+    long loadStartNanos() {
+        Workload workload = run.scenario().workload();
+        return workload.start().toNanos() + (workload.awaitsCluster() ? bounds.heldNanos() : 0);
     }
 
     /** The first request of a client also finds the leader. It takes about n ln n random arrivals to reach n clients. */
@@ -153,7 +189,7 @@ public final class WindowCollector {
      * @param lowerBounds receives the names of the metrics whose true value is higher
      */
     WindowResult result(long endNanos, ClusterMeasurements cluster, Collection<String> lowerBounds) {
-        WindowMeasure.Outcome outcome = requests.outcome(endNanos, run.scenario()::groupOf);
+        WindowMeasure.Outcome outcome = requests.outcome(loadStartNanos(), endNanos, run.scenario()::groupOf);
         lowerBounds.addAll(outcome.lowerBounds());
         lowerBounds.addAll(SpreadCosts.endless(spreads));
         WindowCosts.Totals totals = costs == null || outcome.isWholeRun() ? null : costs.close();
@@ -167,10 +203,7 @@ public final class WindowCollector {
                 outcome.isWholeRun(),
                 isTooShort ? Double.valueOf(Math.ceil(neededNanos / NANOS_PER_SECOND)) : null,
                 outcome.isWholeRun() || bounds.includesStartup(),
-                (run.scenario().window() != null
-                                ? outcome.fromNanos()
-                                : Math.min(outcome.untilNanos(), bounds.warmUpLimitNanos()))
-                        / NANOS_PER_SECOND,
+                warmUpLimitNanos(outcome) / NANOS_PER_SECOND,
                 outcome.requests(),
                 totals == null ? new TreeMap<>() : totals.costs(lowerBounds),
                 busiest(nodes),
@@ -178,6 +211,14 @@ public final class WindowCollector {
                         ? null
                         : cluster.machines(
                                 nodes, totals::cores, outcome.requests().operationsPerSecond()));
+    }
+
+    /** Only a backlog from an early start is a warm-up. A slow period that does not begin with the window is a result. */
+    private long warmUpLimitNanos(WindowMeasure.Outcome outcome) {
+        if (run.scenario().window() != null || run.scenario().workload().awaitsCluster()) {
+            return outcome.fromNanos();
+        }
+        return Math.min(outcome.untilNanos(), Math.min(bounds.warmUpLimitNanos(), source.firstSteadyNanos()));
     }
 
     private static List<NodeUse> busiest(List<NodeUse> nodes) {
