@@ -19,6 +19,7 @@ import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Draws;
@@ -44,6 +45,9 @@ final class BroadcastNode implements Node {
 
     private boolean shuffling;
 
+    /** Whether a node with a lower id has yet to accept this one as a neighbour. */
+    private boolean isJoining;
+
     BroadcastNode(BroadcastOptions options, Cluster cluster, int self) {
         this.options = options;
         this.cluster = cluster;
@@ -55,6 +59,7 @@ final class BroadcastNode implements Node {
     @Override
     public void start(NodeContext context) {
         context.emit(new BroadcastEvent.NeighboursChanged(0));
+        isJoining = self > 0 && RuntimeFeature.REPEATED_JOINS.isIn(context);
         long windowNanos = options.joinWindow().toNanos();
         context.setTimer(BroadcastTimer.KEEP_ALIVE, windowNanos / cluster.replicas() * self);
     }
@@ -65,9 +70,7 @@ final class BroadcastNode implements Node {
             case KEEP_ALIVE -> {
                 forgetOldMessages(context);
                 overlay.tick(context);
-                if (overlay.active().size() == 0 && overlay.passive().size() == 0) {
-                    join(context);
-                }
+                join(context);
                 if (!shuffling) {
                     shuffling = true;
                     context.setTimer(BroadcastTimer.SHUFFLE, options.views().shuffleInterval());
@@ -83,11 +86,22 @@ final class BroadcastNode implements Node {
     }
 
     /**
-     * Sends a join request to a contact node. Nodes join in id order, so the first attempt goes to a lower id, which
-     * keeps the overlay connected from the start. Later attempts go to any node.
+     * Sends a join request to a lower id until one accepts, which connects the overlay. A higher id does not suffice,
+     * because it may have joined through this node. All lower ids may be down, so a node that still has no peers after
+     * its first attempt also tries any node.
      */
     private void join(NodeContext context) {
-        int candidates = shuffling ? cluster.replicas() - 1 : self;
+        boolean isAlone = overlay.active().size() == 0 && overlay.passive().size() == 0;
+        if (isJoining || (isAlone && !shuffling)) {
+            sendJoin(context, self);
+        }
+        if (isAlone && shuffling) {
+            sendJoin(context, cluster.replicas() - 1);
+        }
+    }
+
+    /** Sends a join request to one of the other nodes with the lowest ids. */
+    private void sendJoin(NodeContext context, int candidates) {
         if (candidates > 0) {
             int other = (int) Draws.below(context.draw(BroadcastPurpose.CONTACT), candidates);
             context.send(other >= self ? other + 1 : other, new Join());
@@ -128,6 +142,7 @@ final class BroadcastNode implements Node {
         } else if (message instanceof Neighbour neighbour) {
             overlay.neighbour(context, from, neighbour.isUrgent());
         } else if (message instanceof NeighbourAnswer answer) {
+            isJoining &= !(answer.isAccepted() && from < self);
             overlay.neighbourResponse(context, from, answer.isAccepted());
         } else if (message instanceof Disconnect) {
             overlay.disconnect(context, from);

@@ -28,6 +28,9 @@ final class OverlayAudit {
     /** The monotonic time at the start of the last callback for a message from each replica. */
     private final long[] seenNanos;
 
+    /** Whether a node with a lower id has accepted this one. */
+    private boolean hasJoined;
+
     OverlayAudit(Overlay overlay, BroadcastOptions options, int replicas, Effects effects) {
         this.options = options;
         this.active = overlay.active();
@@ -51,6 +54,7 @@ final class OverlayAudit {
         } else if (message instanceof Neighbour request) {
             checkRequest(from, request.isUrgent());
         } else if (message instanceof NeighbourAnswer response) {
+            hasJoined |= response.isAccepted() && from < effects.id();
             check(
                     response.isAccepted()
                             ? active.contains(from)
@@ -174,7 +178,11 @@ final class OverlayAudit {
                 check(request.isUrgent() == (active.size() == 0), "only a node without neighbours is urgent");
             }
         }
-        check(effects.count(Join.class) == 0 || active.size() + passive.size() == 0, "only a node without peers joins");
+        check(
+                effects.count(Join.class) == 0
+                        || active.size() + passive.size() == 0
+                        || (!hasJoined && effects.id() > 0),
+                "only a node without peers joins, unless its join had no response");
     }
 
     void afterCallback() {

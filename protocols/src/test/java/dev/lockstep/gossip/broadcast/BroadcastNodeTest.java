@@ -44,6 +44,25 @@ class BroadcastNodeTest {
     }
 
     @Test
+    void aJoinIsRepeatedUntilALowerIdAcceptsItEvenIfOthersHaveJoinedThroughTheNode() {
+        start(Dissemination.TREE);
+        expire(BroadcastTimer.KEEP_ALIVE);
+        node.receive(context, SELF + 1, new Join());
+        node.receive(context, SELF + 2, new NeighbourAnswer(true));
+        context.clearEffects();
+        expire(BroadcastTimer.KEEP_ALIVE);
+        assertThat(context.sent())
+                .filteredOn(sent -> sent.message() instanceof Join)
+                .singleElement()
+                .matches(sent -> sent.to() < SELF);
+
+        node.receive(context, SELF - 1, new NeighbourAnswer(true));
+        context.clearEffects();
+        expire(BroadcastTimer.KEEP_ALIVE);
+        assertThat(context.sent()).noneMatch(sent -> sent.message() instanceof Join);
+    }
+
+    @Test
     void aJoinIsAnsweredAndWalksOn() {
         start(Dissemination.TREE);
         connect(1, 2);
