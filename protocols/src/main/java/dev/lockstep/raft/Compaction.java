@@ -6,6 +6,7 @@ import static dev.lockstep.node.NodeAssertions.checkSame;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Storage;
 import dev.lockstep.statemachine.ReplicatedMachine;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,24 @@ import org.jspecify.annotations.Nullable;
  * Log compaction (§7; dissertation 5.1). Each server independently takes snapshots of its state machine, and discards
  * the log prefix that a snapshot covers once the snapshot is durable.
  *
- * <p>Taking a snapshot blocks the server for the CPU time of serializing it. The disk write proceeds in the background,
- * and later syncs queue up after it. An {@linkplain SnapshotOptions#incremental incremental} snapshot writes only its
- * metadata.
+ * <p>A snapshot is a copy-on-write view of the state (dissertation 5.1.1). The server serializes and syncs it in small
+ * parts with pauses between them, so that a request or a log sync waits for at most one part. A
+ * {@linkplain SnapshotOptions#blocking blocking} snapshot is a single part. An
+ * {@linkplain SnapshotOptions#incremental incremental} snapshot writes only its metadata.
  */
 final class Compaction {
 
     private static final String CELL = "snapshot";
+    private static final String PARTIAL_CELL = "partial-snapshot";
+
+    /** A quarter of a millisecond of CPU time at the default cost. */
+    static final int PART_BYTES = 256 << 10;
+
+    /** The pause after a part, as a multiple of its duration. A snapshot thus takes at most a quarter of the time. */
+    private static final int PAUSE_FACTOR = 3;
+
+    /** The most that the log grows during a snapshot, as a multiple of the snapshot's size. */
+    private static final int MAX_LOG_GROWTH = 4;
 
     private final Server server;
     private final ReplicatedMachine machine;
@@ -28,6 +40,11 @@ final class Compaction {
     private final GuardOptions guards;
     private @Nullable Snapshot latest;
     private @Nullable Snapshot beingStored;
+
+    /** How much of the snapshot being stored has been written, and when the latest part began. */
+    private long writtenBytes;
+
+    private long partStartNanos;
     private long bytesSinceSnapshot;
     private long pausedUntilNanos = Long.MIN_VALUE;
 
@@ -55,6 +72,16 @@ final class Compaction {
         storage.put(CELL, snapshot, unwrittenBytes);
     }
 
+    /** Writes a part of an incomplete snapshot, which a restart ignores. */
+    static void writePart(Storage storage, long totalBytes, long partBytes) {
+        storage.put(PARTIAL_CELL, totalBytes, partBytes);
+    }
+
+    /** Returns whether work on snapshots gives way to the server's other work. */
+    boolean isInBackground(NodeContext context) {
+        return !policy.blocking() && RuntimeFeature.BACKGROUND_SNAPSHOTS.isIn(context);
+    }
+
     /** Returns the latest complete snapshot, or null if there is none. */
     @Nullable
     Snapshot latest() {
@@ -67,7 +94,7 @@ final class Compaction {
             return;
         }
         if (beingStored != null && server.log.durableIndex() >= coveringIndex) {
-            onStored(context, beingStored.lastIndex());
+            onSynced(context, beingStored.lastIndex());
         }
         bytesSinceSnapshot += entries.sizeBytes();
         long lastIndex = latest == null ? 0 : latest.lastIndex();
@@ -90,10 +117,14 @@ final class Compaction {
         pausedUntilNanos = context.monotonicNanos() + guards.compactionPause().toNanos();
     }
 
-    /** Compacts the log once a local snapshot is durable, retaining the trailing entries for lagging followers. */
-    void onStored(NodeContext context, long snapshotIndex) {
+    /** Schedules the next part of a local snapshot. After the last, compacts the log, except for the trailing entries. */
+    void onSynced(NodeContext context, long snapshotIndex) {
         if (beingStored == null || beingStored.lastIndex() != snapshotIndex) {
             return; // superseded by a snapshot from the leader
+        }
+        if (writtenBytes < beingStored.sizeBytes()) {
+            context.setTimer(RaftTimer.COMPACTION, PAUSE_FACTOR * (context.monotonicNanos() - partStartNanos));
+            return;
         }
         latest = beingStored;
         beingStored = null;
@@ -106,10 +137,21 @@ final class Compaction {
     }
 
     /** Records that a snapshot from the leader has replaced the state and the log. */
-    void onInstalled(Snapshot snapshot) {
+    void onInstalled(NodeContext context, Snapshot snapshot) {
+        if (beingStored != null && writtenBytes < beingStored.sizeBytes()) {
+            context.cancelTimer(RaftTimer.COMPACTION);
+        }
         latest = snapshot;
         beingStored = null;
         bytesSinceSnapshot = 0;
+    }
+
+    /** Continues the snapshot being stored after a pause. */
+    void writeNextPart(NodeContext context) {
+        if (beingStored != null) {
+            store(context, beingStored);
+            sync(context, beingStored.lastIndex());
+        }
     }
 
     private void take(NodeContext context, long index) {
@@ -120,17 +162,31 @@ final class Compaction {
                 index, server.log.termAt(index), server.log.configurations().asOf(index), machine.snapshot());
         beingStored = snapshot;
         bytesSinceSnapshot = 0;
-        if (!policy.incremental()) {
-            context.charge(CpuWork.SNAPSHOT_KIB, snapshot.kibibytes());
-        }
+        writtenBytes = policy.incremental() ? snapshot.state().sizeBytes() : 0;
         context.emit(new RaftEvent.SnapshotTaken(
                 index, snapshot.lastTerm(), snapshot.state().hash(), snapshot.sizeBytes()));
         if (server.isAudited) {
             context.emit(new Claim.SnapshotConfiguration(index, snapshot.configuration()));
         }
-        long unwrittenBytes =
-                snapshot.sizeBytes() - (policy.incremental() ? snapshot.state().sizeBytes() : 0);
-        write(context.storage(), snapshot, unwrittenBytes);
+        store(context, snapshot);
+    }
+
+    /** Serializes and writes the next part. It grows if the log is growing faster, which would otherwise be unbounded. */
+    private void store(NodeContext context, Snapshot snapshot) {
+        long bytes = snapshot.sizeBytes() - writtenBytes;
+        if (!policy.incremental()) {
+            if (isInBackground(context)) {
+                bytes = Math.min(bytes, Math.max(PART_BYTES, bytesSinceSnapshot / MAX_LOG_GROWTH - writtenBytes));
+                partStartNanos = context.monotonicNanos();
+            }
+            context.charge(CpuWork.SNAPSHOT_KIB, Math.toIntExact((bytes + 1023) >> 10));
+        }
+        writtenBytes += bytes;
+        if (writtenBytes < snapshot.sizeBytes()) {
+            writePart(context.storage(), writtenBytes, bytes);
+        } else {
+            write(context.storage(), snapshot, bytes);
+        }
     }
 
     private void sync(NodeContext context, long index) {

@@ -206,7 +206,7 @@ final class RaftNode implements Node {
         } else if (message instanceof LogSynced) {
             onSynced(context);
         } else if (message instanceof SnapshotSynced stored) {
-            compaction.onStored(context, stored.lastIndex());
+            compaction.onSynced(context, stored.lastIndex());
         } else if (message instanceof Shutdown) {
             automaticTransfers.onShutdown();
         } else if (message instanceof ServerMessage other && !election.filterDisruptive(context, from, other)) {
@@ -223,6 +223,8 @@ final class RaftNode implements Node {
         context = StepAudit.ofTimeout(context, server, timer);
         if (timer == RaftTimer.ELECTION) {
             election.onTimeout(context);
+        } else if (timer == RaftTimer.COMPACTION) {
+            compaction.writeNextPart(context);
         } else if (forwarding != null && (timer == RaftTimer.REQUEST || timer == RaftTimer.READ_INDEX)) {
             forwarding.onTimeout(context, (RaftTimer) timer);
         } else if (timer == RaftTimer.READ_INDEX) {

@@ -33,5 +33,7 @@ public enum RaftTimer implements Timer {
     /** A leader with adaptive timeouts probes the links that have been idle for their heartbeat interval. */
     PROBE,
     /** The throttle of a snapshot transfer admits the next chunk. */
-    SNAPSHOT
+    SNAPSHOT,
+    /** A server writes the next part of a background snapshot. */
+    COMPACTION
 }

@@ -122,7 +122,8 @@ final class RandomOptions {
                 Math.max(minChunkBytes(), draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20))),
                 base.snapshots().incremental() || draw.rarely("incremental"),
                 draw.oneOf("snapshot window", List.of(1, 2, 32)),
-                draw.rarely("snapshot throttle") ? throttle() : 0);
+                draw.rarely("snapshot throttle") ? throttle() : 0,
+                base.snapshots().blocking());
     }
 
     /** Returns a rate that admits a small chunk several times per heartbeat interval. */

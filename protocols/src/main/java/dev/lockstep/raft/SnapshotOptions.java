@@ -23,6 +23,8 @@ import java.time.Duration;
  * @param windowChunks the maximum number of unacknowledged chunks of one transfer
  * @param bytesPerSecond the maximum rate of one transfer; 0 means no limit. Chunks shrink to what the rate admits in
  *     half a heartbeat interval
+ * @param blocking whether a server does nothing else while it copies its state for a snapshot. By default, it writes
+ *     the snapshot in the background. Before runtime revision 7, it always blocks
  */
 public record SnapshotOptions(
         long everyEntries,
@@ -32,7 +34,8 @@ public record SnapshotOptions(
         @AtEdges(Guarantees.SAFETY) int chunkBytes,
         boolean incremental,
         int windowChunks,
-        @AtEdges(Guarantees.SAFETY) long bytesPerSecond) {
+        @AtEdges(Guarantees.SAFETY) long bytesPerSecond,
+        boolean blocking) {
 
     /** As many bytes as the window of log replication. */
     private static final int WINDOW_CHUNKS = 32;
@@ -96,7 +99,22 @@ public record SnapshotOptions(
                 chunkBytes,
                 incremental,
                 WINDOW_CHUNKS,
-                0);
+                0,
+                false);
+    }
+
+    /** Returns a copy under which taking a snapshot blocks the server, or does not. */
+    public SnapshotOptions withBlocking(boolean blocks) {
+        return new SnapshotOptions(
+                everyEntries,
+                everyLogBytes,
+                timesLastSnapshot,
+                trailingEntries,
+                chunkBytes,
+                incremental,
+                windowChunks,
+                bytesPerSecond,
+                blocks);
     }
 
     /** Returns a copy with the given number of chunks in flight. With 1, each chunk takes a round trip. */
@@ -109,7 +127,8 @@ public record SnapshotOptions(
                 chunkBytes,
                 incremental,
                 chunks,
-                bytesPerSecond);
+                bytesPerSecond,
+                blocking);
     }
 
     /** Returns a copy that throttles each transfer to the given rate; 0 means no limit. */
@@ -122,7 +141,8 @@ public record SnapshotOptions(
                 chunkBytes,
                 incremental,
                 windowChunks,
-                rate);
+                rate,
+                blocking);
     }
 
     /** Returns the size of chunks. A throttle shrinks them, so that a transfer advances twice per heartbeat interval. */

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotReceiver {
 
-    private static final String PARTIAL_CELL = "partial-snapshot";
-
     private final Server server;
     private final AppendEntriesReceiver appendReceiver;
     private final LogApplier applier;
@@ -71,7 +69,7 @@ final class SnapshotReceiver {
                 return;
             }
             if (message.dataBytes() > 0) {
-                context.storage().put(PARTIAL_CELL, incoming.receivedBytes, message.dataBytes()); // 3.
+                Compaction.writePart(context.storage(), incoming.receivedBytes, message.dataBytes()); // 3.
             }
         }
         context.send(
@@ -90,7 +88,7 @@ final class SnapshotReceiver {
         Compaction.write(context.storage(), snapshot, lastChunkBytes);
         server.log.replaceBy(context.storage(), snapshot);
         server.checkUnsyncedFrom(1);
-        compaction.onInstalled(snapshot);
+        compaction.onInstalled(context, snapshot);
         applier.restore(context, snapshot);
         server.useLatestConfiguration(context);
         appendReceiver.onVerified(context, follower, snapshot.lastIndex());

@@ -82,11 +82,12 @@ final class SnapshotSender {
         }
     }
 
-    /** Resumes the transfers that wait for their throttle. */
+    /** Resumes the transfers that wait for their throttle or their turn. */
     void onTimeout(NodeContext context, Leader leader) {
         for (int follower : leader.receivers) {
             Transfer transfer = leader.progress[follower].transfer();
             if (transfer != null && transfer.isThrottled) {
+                transfer.turnBytes = 0;
                 sendChunks(context, leader, follower, transfer);
             }
         }
@@ -118,23 +119,37 @@ final class SnapshotSender {
         return transfer;
     }
 
-    /** Sends as many chunks as the window and the throttle allow. */
+    /**
+     * Sends as many chunks as the window and the throttle allow. Without a transfer thread, a turn ends after a part, and
+     * the next queues after the server's other work. Otherwise a request would wait for a whole window.
+     */
     private void sendChunks(NodeContext context, Leader leader, int follower, Transfer transfer) {
         compaction.pause(context);
         long nowNanos = context.monotonicNanos();
-        while (transfer.hasRoom(chunkBytes) && transfer.nextChunkNanos <= nowNanos) {
+        boolean takesTurns = compaction.isInBackground(context)
+                && !server.options.replication().workerThreads();
+        long maxTurnBytes = takesTurns ? Compaction.PART_BYTES : Long.MAX_VALUE;
+        if (transfer.isThrottled && transfer.turnBytes >= maxTurnBytes) {
+            return; // the next turn is already queued
+        }
+        while (transfer.hasRoom(chunkBytes)
+                && transfer.nextChunkNanos <= nowNanos
+                && transfer.turnBytes < maxTurnBytes) {
             leader.nextRound();
             transfer.round = leader.round;
             int bytes = (int) Math.min(chunkBytes, transfer.snapshot.sizeBytes() - transfer.sentBytes);
             context.send(follower, chunk(leader, transfer.snapshot, transfer.sentBytes, bytes));
             leader.progress[follower].skipNextHeartbeat();
             transfer.sentBytes += bytes;
+            transfer.turnBytes += bytes;
             transfer.nextChunkNanos = nowNanos + options.throttleNanos(bytes);
         }
         transfer.isThrottled = transfer.hasRoom(chunkBytes);
         if (transfer.isThrottled) {
-            context.emit(new RecoveryThrottled(follower));
-            context.setTimer(RaftTimer.SNAPSHOT, Math.max(1, firstDueNanos(leader) - nowNanos));
+            if (transfer.nextChunkNanos > nowNanos) {
+                context.emit(new RecoveryThrottled(follower));
+            }
+            context.setTimer(RaftTimer.SNAPSHOT, Math.max(nowNanos + 1, firstDueNanos(leader)) - nowNanos);
         }
     }
 
@@ -172,11 +187,14 @@ final class SnapshotSender {
         private long round;
 
         private long sentBytes;
+        /** The number of bytes sent since the timer last resumed the transfer. */
+        private long turnBytes;
+
         private int window = 1;
         private int maxWindow;
         /** When the throttle admits the next chunk. */
         private long nextChunkNanos = Long.MIN_VALUE;
-        /** Whether only the throttle delays the next chunk. */
+        /** Whether only the throttle or the end of a turn delays the next chunk. */
         private boolean isThrottled;
 
         private Transfer(Snapshot snapshot, int maxWindow) {

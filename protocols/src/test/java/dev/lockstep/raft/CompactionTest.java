@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Value;
 import dev.lockstep.raft.RaftEvent.LogCompacted;
 import dev.lockstep.raft.RaftEvent.SnapshotTaken;
+import dev.lockstep.raft.ServerMessage.InstallSnapshot;
+import dev.lockstep.raft.ServerMessage.Rejected;
+import dev.lockstep.raft.ServerMessage.SnapshotReceived;
+import dev.lockstep.statemachine.Command;
 import dev.lockstep.testing.Effect;
 import dev.lockstep.testing.RecordingStorage;
 import dev.lockstep.testing.Write;
@@ -110,6 +116,65 @@ class CompactionTest {
             assertThat(((Write.Put) write).value()).isInstanceOf(Snapshot.class);
             assertThat(((Write.Put) write).sizeBytes()).isEqualTo(size);
         });
+    }
+
+    @Test
+    void aLargeSnapshotIsWrittenInPartsAndCountsOnlyAfterTheLast() {
+        ServerUnderTest server = followerWithLargeState(EVERY_FOUR);
+        long size = server.context.emitted(SnapshotTaken.class).get(0).sizeBytes();
+
+        for (server.syncAll(); server.context.isSet(RaftTimer.COMPACTION); server.syncAll()) {
+            assertThat(Compaction.recover(server.context.storage())).isNull();
+            assertThat(server.log().baseIndex()).isZero();
+            server.expire(RaftTimer.COMPACTION);
+        }
+
+        assertThat(server.log().baseIndex()).isEqualTo(3);
+        assertThat(chargedKibibytes(server)).containsExactly(256, 256, 256, 256, 1);
+        assertThat(size).isBetween(1L << 20, 1025L << 10);
+    }
+
+    @Test
+    void aBlockingSnapshotIsOnePart() {
+        ServerUnderTest server =
+                followerWithLargeState(with(EVERY_FOUR.snapshots().withBlocking(true)));
+        server.syncAll();
+
+        assertThat(server.log().baseIndex()).isEqualTo(3);
+        assertThat(chargedKibibytes(server)).containsExactly(1025);
+    }
+
+    @Test
+    void aLeaderSendsOneLargeChunkPerTurn() {
+        ServerUnderTest server = followerWithLargeState(with(new SnapshotOptions(4, 0, 0, 0, 256 << 10)));
+        for (server.syncAll(); server.context.isSet(RaftTimer.COMPACTION); server.syncAll()) {
+            server.expire(RaftTimer.COMPACTION);
+        }
+        server.becomeLeader();
+        server.receive(1, new Rejected(server.term(), 100, 0, 0));
+        server.receive(1, new SnapshotReceived(server.term(), 4, 256 << 10, 0));
+        assertThat(server.context.sentTo(1, InstallSnapshot.class)).hasSize(1);
+
+        server.expire(RaftTimer.SNAPSHOT);
+        assertThat(server.context.sentTo(1, InstallSnapshot.class)).hasSize(2);
+        server.expire(RaftTimer.SNAPSHOT);
+        assertThat(server.context.sentTo(1, InstallSnapshot.class)).hasSize(3);
+    }
+
+    private static ServerUnderTest followerWithLargeState(RaftOptions options) {
+        LogEntry[] entries = entriesInSession(4);
+        KeyValueOperation put = new KeyValueOperation.Put("key", new Value("large", 1 << 20));
+        entries[3] = new LogEntry(1, new Command.Execute(ServerUnderTest.CLIENT, 1, 3, 1, put));
+        ServerUnderTest server = ServerUnderTest.fresh(options);
+        server.appendsFrom(4, 1, 0, 0, 4, entries);
+        return server;
+    }
+
+    private static List<Integer> chargedKibibytes(ServerUnderTest server) {
+        return server.context.effects().stream()
+                .filter(effect -> effect instanceof Effect.Charged charged && charged.work() == CpuWork.SNAPSHOT_KIB)
+                .map(effect -> ((Effect.Charged) effect).times())
+                .toList();
     }
 
     @Test

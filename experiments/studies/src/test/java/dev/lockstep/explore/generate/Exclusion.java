@@ -37,6 +37,7 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "options.replication.exitOnLostLog=true",
                     "options.replication.separateConnections=true",
                     "options.replication.workerThreads=true"),
+            of(RAFT, "changes only timing, as a pause does", "options.snapshots.blocking=true"),
             of(List.of("swim"), "changes only the size of messages", "options.extensions.memberBytes"),
             of(PBFT, "every crash would count against f", "options.persistence=MEMORY"),
             of(PBFT, "one Byzantine replica could forge a result", "options.clients.replyQuorum=1"),
