@@ -112,11 +112,15 @@ final class BatchAssembly {
         for (Slot slot : candidates()) {
             if (complete(slot) == null) {
                 int others = replica.quorums.replicas() - 1;
-                int peer = (replica.id + 1 + fetchCount++ % others) % replica.quorums.replicas();
-                Authenticator authenticator = replica.authentication.directForOne(context);
-                context.send(peer, new FetchBatch(slot.sequence, slot.digest, replica.id, authenticator));
+                fetch(context, slot, (replica.id + 1 + fetchCount++ % others) % replica.quorums.replicas());
             }
         }
+    }
+
+    /** Requests the batch of a slot from a peer. */
+    void fetch(NodeContext context, Slot slot, int peer) {
+        Authenticator authenticator = replica.authentication.directForOne(context);
+        context.send(peer, new FetchBatch(slot.sequence, slot.digest, replica.id, authenticator));
     }
 
     /** Replies with the requested batch, if this replica has it. */

@@ -3,23 +3,25 @@ package dev.lockstep.pbft;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.Slot.Stage;
+import dev.lockstep.pbft.TransferMessage.Restarted;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.pbft.ViewMessage.Held;
 import java.util.BitSet;
 
 /**
  * Receiver-driven retransmission (thesis §5.2). Messages are not acknowledged. Instead, a stalled replica multicasts a
- * status message, and its peers retransmit their messages for the next sequence numbers. A replica that is making
+ * status message, and its peers retransmit their messages for all later sequence numbers. A replica that is making
  * progress sends its status to one peer per interval, to discover losses it is unaware of. Slots accepted within the
- * last interval are not retransmitted, because their messages may still be in flight.
+ * last interval are not retransmitted, because their messages may still be in flight, unless the replica has restarted.
  */
 final class MessageRetransmission {
 
-    /** The maximum number of slots retransmitted in response to one status message. */
-    private static final int MAX_SLOTS = 32;
+    /** The maximum number of slots retransmitted in response to one status message, before runtime revision 7. */
+    private static final int FORMER_MAX_SLOTS = 32;
 
     private final Replica replica;
     private final Ordering ordering;
@@ -27,7 +29,7 @@ final class MessageRetransmission {
     private final ViewChanges viewChanges;
     private final DecisionForwarding forwarding;
     private final long intervalNanos;
-    /** The replicas that have been sent the whole log in a resumed run. */
+    /** The replicas that have been sent the whole log in a resumed run, before runtime revision 7. */
     private final BitSet resynchronized = new BitSet();
 
     /** The first sequence numbers whose prepare and commit were retransmitted in response to the latest status message. */
@@ -56,9 +58,11 @@ final class MessageRetransmission {
         intervalNanos = replica.options.statusInterval().toNanos();
     }
 
-    /** Sends this replica's status to all other replicas. */
-    void multicastStatus(NodeContext context) {
-        replica.multicast(context, status(context));
+    /** Sends this replica's status to all other replicas after a restart. */
+    void announceRestart(NodeContext context) {
+        Status status = status(context);
+        replica.isCatchingUp = RuntimeFeature.CATCH_UP_AFTER_RESTART.isIn(context);
+        replica.multicast(context, replica.isCatchingUp ? new Restarted(status) : status);
     }
 
     /**
@@ -79,7 +83,7 @@ final class MessageRetransmission {
         viewBefore = replica.view();
         activeBefore = replica.isActive();
         if (stalled) {
-            multicastStatus(context);
+            replica.multicast(context, status(context));
             viewChanges.retransmit(context);
         } else {
             int others = replica.quorums.replicas() - 1;
@@ -88,7 +92,8 @@ final class MessageRetransmission {
         return stalled;
     }
 
-    void onStatus(NodeContext context, int from, Status message) {
+    /** Retransmits what a peer lacks. A restarted peer also gets this replica's status, because its own last messages may be lost. */
+    void onStatus(NodeContext context, int from, Status message, boolean hasRestarted) {
         if (!replica.authentication.acceptsDirect(context, from, message)) {
             return;
         }
@@ -103,7 +108,14 @@ final class MessageRetransmission {
         boolean lacksView = message.view() < replica.view() || (message.view() == replica.view() && !message.active());
         if (lacksView) {
             viewChanges.retransmitTo(context, from);
-        } else if (message.view() == replica.view() && replica.isActive()) {
+        }
+        if (hasRestarted) {
+            if (message.view() <= replica.view() && replica.isActive()) {
+                // a peer that lacks the view buffers the slots until it has entered it
+                sendSlots(context, from, lacksView ? 0 : message.settledSequence(), replica.log.high(), Long.MAX_VALUE);
+            }
+            context.send(from, status(context));
+        } else if (!lacksView && message.view() == replica.view() && replica.isActive()) {
             sendSlots(context, from, message.settledSequence());
         }
         if (replica.reportsPromises) {
@@ -130,22 +142,24 @@ final class MessageRetransmission {
         }
     }
 
-    /**
-     * Retransmits the slots after {@code settled}. Commits are not persisted, so a resumed cluster must commit
-     * everything after its last checkpoint again before it can serve clients. No messages are in flight at that point,
-     * so each replica's first status message is answered with the whole log.
-     */
+    /** Retransmits the slots after {@code settled}. Earlier revisions sent the whole log only once, in a resumed run. */
     private void sendSlots(NodeContext context, int to, long settled) {
         long before = context.monotonicNanos() - intervalNanos;
-        long first = Math.max(settled, replica.log.low()) + 1;
-        long end = first + MAX_SLOTS;
-        if (context.hostServices().isResumedRun() && !resynchronized.get(to)) {
+        if (RuntimeFeature.CATCH_UP_AFTER_RESTART.isIn(context)) {
+            sendSlots(context, to, settled, replica.log.high(), before);
+        } else if (context.hostServices().isResumedRun() && !resynchronized.get(to)) {
             resynchronized.set(to);
-            before = Long.MAX_VALUE;
-            end = replica.log.high() + 1;
+            sendSlots(context, to, settled, replica.log.high(), Long.MAX_VALUE);
+        } else {
+            sendSlots(context, to, settled, Math.max(settled, replica.log.low()) + FORMER_MAX_SLOTS, before);
         }
-        for (long sequence = first; sequence < end; sequence++) {
-            Slot slot = replica.log.known(sequence);
+    }
+
+    /** Retransmits the slots after {@code settled} and up to {@code last} that were accepted by a given time. */
+    private void sendSlots(NodeContext context, int to, long settled, long last, long before) {
+        // a faulty peer can report any number, so nothing is added to it before the comparison
+        for (long previous = Math.max(settled, replica.log.low()); previous < last; previous++) {
+            Slot slot = replica.log.known(previous + 1);
             if (slot != null && slot.isAtLeast(Stage.PRE_PREPARED) && slot.acceptedNanos <= before) {
                 sendSlot(context, to, slot);
             }

@@ -6,6 +6,7 @@ import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
@@ -20,6 +21,7 @@ import dev.lockstep.pbft.StateMessage.Fetch;
 import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.CommittedBatch;
 import dev.lockstep.pbft.TransferMessage.FetchBatch;
+import dev.lockstep.pbft.TransferMessage.Restarted;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Reconfigure;
@@ -131,9 +133,11 @@ final class PbftNode implements Node {
             } else {
                 viewChanges.resume(context);
             }
-            retransmission.multicastStatus(context);
-        } else if (amnesiac) {
-            retransmission.multicastStatus(context);
+            retransmission.announceRestart(context);
+        } else if (amnesiac
+                || (RuntimeFeature.CATCH_UP_AFTER_RESTART.isIn(context)
+                        && context.hostServices().isRestart())) {
+            retransmission.announceRestart(context);
         }
     }
 
@@ -186,7 +190,7 @@ final class PbftNode implements Node {
                 ahead.add(from, checkpoint);
             }
             checkpoints.onCheckpoint(context, from, checkpoint);
-            transfer.fetchIfOutOfReach(context);
+            transfer.fetchIfAbove(context, replica.isCatchingUp ? replica.executed : replica.log.high());
             makeProgress(context);
         } else if (message instanceof ViewMessage viewMessage) {
             viewChanges.receive(context, from, viewMessage);
@@ -212,6 +216,7 @@ final class PbftNode implements Node {
             transfer.onTimeout(context);
         } else {
             context.setTimer(PbftTimer.STATUS, replica.options.statusInterval().toNanos());
+            replica.isCatchingUp &= transfer.isInProgress() || assembly.isMissingAny();
             boolean hasWork = transfer.isInProgress()
                     || assembly.isMissingAny()
                     || pool.isWaiting()
@@ -256,12 +261,16 @@ final class PbftNode implements Node {
         }
     }
 
-    private void onTransferMessage(NodeContext context, int from, TransferMessage message) {
+    private void onTransferMessage(NodeContext context, int from, TransferMessage received) {
+        TransferMessage message = received instanceof Restarted restarted ? restarted.status() : received;
         if (replica.reportsPromises && message instanceof Status report && report.replica() == from) {
             context = new StatusAudit(context, replica, report);
         }
         if (message instanceof Status status) {
-            retransmission.onStatus(context, from, status);
+            retransmission.onStatus(context, from, status, received instanceof Restarted);
+            if (received instanceof Restarted) {
+                relay.onRestarted(context, from);
+            }
         } else if (message instanceof FetchBatch fetch) {
             assembly.onFetch(context, from, fetch);
         } else if (message instanceof BatchData data) {

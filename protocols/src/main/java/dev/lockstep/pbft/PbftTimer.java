@@ -17,5 +17,7 @@ public enum PbftTimer implements Timer {
     /** The retransmission timer of a recovering replica (TOCS §5.3). */
     RECOVERY,
     /** The client's timer for a probe; see {@code RetryPolicy}. */
-    PROBE
+    PROBE,
+    /** The client's timer for a result that a quorum of replies lacks; see {@code MissingResults}. */
+    RESULT
 }

@@ -30,6 +30,9 @@ final class Replica {
     private boolean active = true;
     private int primary;
 
+    /** Whether the replica has restarted, and no status interval has since ended with nothing left to fetch. */
+    boolean isCatchingUp;
+
     /** The sequence number of the last batch that is both committed and executed. */
     long executed;
 

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +90,15 @@ final class RequestPool {
     Request awaited() {
         Request first = oldest();
         return first == null ? null : pending[lanes.index(first.client(), first.lane())];
+    }
+
+    /** Returns the latest copies of the requests that the view-change timer will wait for, oldest first. */
+    List<Request> allAwaited() {
+        return arrivals.stream()
+                .filter(this::isWaiting)
+                .map(first -> Objects.requireNonNull(pending[lanes.index(first.client(), first.lane())]))
+                .distinct()
+                .toList();
     }
 
     /** Returns whether a pending request has a sequence number in the current view. */

@@ -63,6 +63,17 @@ final class RequestRelay {
         relayed = null;
     }
 
+    /** Relays the pending requests to a restarted primary, which has lost them and would otherwise be replaced. */
+    void onRestarted(NodeContext context, int restarted) {
+        if (restarted == replica.primary() && replica.isActive()) {
+            for (Request request : pool.allAwaited()) {
+                if (isRelayer(request) || request == pool.awaited()) {
+                    relay(context, request);
+                }
+            }
+        }
+    }
+
     private void relay(NodeContext context, Request request) {
         if (request == pool.awaited()) {
             relayed = request;

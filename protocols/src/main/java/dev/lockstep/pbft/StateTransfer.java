@@ -70,11 +70,12 @@ final class StateTransfer {
     }
 
     /**
-     * Starts a transfer if a known checkpoint is above the high watermark, and so cannot be reached through the log.
+     * Starts a transfer if a known checkpoint is above the highest sequence number that the log can reach. That is the
+     * high watermark, except after a restart: peers may have discarded any batch that was missed.
      */
-    void fetchIfOutOfReach(NodeContext context) {
+    void fetchIfAbove(NodeContext context, long reachable) {
         Held latest = checkpoints.latestKnown();
-        if (target == null && latest != null && latest.sequence() > replica.log.high()) {
+        if (target == null && latest != null && latest.sequence() > reachable) {
             fetchLatest(context);
         }
     }

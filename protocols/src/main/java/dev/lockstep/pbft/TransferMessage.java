@@ -9,6 +9,7 @@ import dev.lockstep.random.Mix;
  */
 public sealed interface TransferMessage extends ReplicaMessage
         permits TransferMessage.Status,
+                TransferMessage.Restarted,
                 TransferMessage.FetchBatch,
                 TransferMessage.BatchData,
                 TransferMessage.CommittedBatch,
@@ -43,6 +44,32 @@ public sealed interface TransferMessage extends ReplicaMessage
         public long contentHash() {
             long how = Mix.mix(Mix.mix(KIND + replica, view), active ? 1 : 2);
             return Mix.mix(Mix.mix(how, stableSequence), settledSequence);
+        }
+    }
+
+    /** The first status of a replica after a restart. No earlier message to it is still in flight. */
+    record Restarted(Status status) implements TransferMessage {
+
+        private static final long KIND = ContentHash.hash("pbft-restarted");
+
+        @Override
+        public int replica() {
+            return status.replica();
+        }
+
+        @Override
+        public Authenticator authenticator() {
+            return status.authenticator();
+        }
+
+        @Override
+        public int sizeBytes() {
+            return status.sizeBytes();
+        }
+
+        @Override
+        public long contentHash() {
+            return Mix.mix(KIND, status.contentHash());
         }
     }
 

@@ -129,7 +129,7 @@ class CrashRecoveryTest {
 
         assertThat(replica.replica().executed).isEqualTo(4);
         assertThat(replica.replica().log.low()).isEqualTo(4);
-        assertThat(replica.sentTo(0, Status.class)).hasSize(1);
+        assertThat(replica.sentTo(0, TransferMessage.Restarted.class)).hasSize(1);
         // commits are not on the disk; the others send theirs again
         for (int other : new int[] {0, 1, 3}) {
             Batch fifth = batch(replica.put(5, "v5"));

@@ -2,10 +2,15 @@ package dev.lockstep.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.OrderingMessage.Commit;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
+import dev.lockstep.pbft.PbftOptions.Persistence;
+import dev.lockstep.pbft.TransferMessage.FetchBatch;
+import dev.lockstep.pbft.TransferMessage.Restarted;
 import dev.lockstep.pbft.TransferMessage.Status;
+import dev.lockstep.protocol.Value;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +59,51 @@ class MessageRetransmissionTest {
 
         assertThat(primary.sentTo(3, PrePrepare.class)).hasSize(1);
         assertThat(primary.sentTo(2, PrePrepare.class)).isEmpty();
+    }
+
+    @Test
+    void aPeerThatReportsTheHighestSequenceNumberGetsNothing() {
+        accept(backup);
+        backup.receive(3, new Restarted(status(Long.MAX_VALUE)));
+
+        assertThat(backup.sentTo(3, Prepare.class)).isEmpty();
+    }
+
+    @Test
+    void aRestartedPeerGetsTheWholeLogAtOnceAndIsAskedForItsOwn() {
+        ReplicaUnderTest replica = new ReplicaUnderTest(1, 4, ReplicaUnderTest.OPTIONS.withLog(LogOptions.DEFAULTS));
+        for (int sequence = 1; sequence <= 100; sequence++) {
+            replica.order(sequence, ReplicaUnderTest.batch(replica.put(sequence, "v")));
+        }
+        replica.context().clearEffects();
+        replica.receive(3, new Restarted(status(0)));
+
+        assertThat(replica.sentTo(3, Commit.class)).hasSize(100);
+        assertThat(replica.sentTo(3, Status.class)).hasSize(1);
+    }
+
+    @Test
+    void aRestartedPrimaryGetsTheLargeRequestsThatItMissed() {
+        backup.receive(backup.client(), backup.put(1, new Value("large", 1000)));
+        backup.context().clearEffects();
+
+        backup.receive(
+                0, new Restarted(new Status(0, true, 0, 0, 0, backup.key(0).codes(3))));
+
+        assertThat(backup.sentTo(0, Request.class)).hasSize(1);
+    }
+
+    @Test
+    void aRestartedBackupFetchesTheLargeRequestsThatItMissedAtOnce() {
+        ReplicaUnderTest replica =
+                new ReplicaUnderTest(1, 4, ReplicaUnderTest.OPTIONS.withPersistence(Persistence.BLOCKING));
+        accept(replica);
+        replica.restart();
+        Batch batch = ReplicaUnderTest.batch(replica.put(2, new Value("large", 1000)));
+
+        replica.receive(0, replica.prePrepare(0, 2, batch.withReferences(255)));
+
+        assertThat(replica.sentTo(0, FetchBatch.class)).hasSize(1);
     }
 
     private static void accept(ReplicaUnderTest replica) {

@@ -172,9 +172,9 @@ class PbftClusterTest {
     @Test
     @Tag("golden")
     void clustersUnderFaultsHaveTheirFingerprints() {
-        assertThat(fingerprint(OPTIONS)).isEqualTo("382b39b0fb6b3079");
+        assertThat(fingerprint(OPTIONS)).isEqualTo("171b6e575d921a2d");
         assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
-                .isEqualTo("ce420e3906e6f11");
+                .isEqualTo("ffd14ebcc0f72ca5");
     }
 
     private static String fingerprint(PbftOptions options) {

@@ -17,6 +17,7 @@ import dev.lockstep.pbft.TransferMessage;
 import dev.lockstep.pbft.TransferMessage.BatchData;
 import dev.lockstep.pbft.TransferMessage.CommittedBatch;
 import dev.lockstep.pbft.TransferMessage.FetchBatch;
+import dev.lockstep.pbft.TransferMessage.Restarted;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.pbft.ViewMessage;
 import dev.lockstep.protocol.Outbox;
@@ -98,6 +99,8 @@ public final class Mutation {
                     status.settledSequence() + (field(3) == 2 ? step << 4 : 0),
                     status.replica(),
                     status.authenticator());
+        } else if (original instanceof Restarted restarted) {
+            return new Restarted((Status) of(restarted.status()));
         } else if (original instanceof FetchBatch fetch) {
             return new FetchBatch(fetch.sequence() + step, fetch.digest(), fetch.replica(), fetch.authenticator());
         } else if (original instanceof BatchData data) {

@@ -24,6 +24,8 @@ final class OutstandingRequest {
     /** The cap on exponential backoff, in retry timeouts between retransmissions. */
     private static final int MAX_BACKOFF_TIMEOUTS = 64;
 
+    static final int NONE = -1;
+
     final int number;
     long timestamp;
     boolean readOnly;
@@ -45,6 +47,15 @@ final class OutstandingRequest {
     long admittedNanos;
 
     int othersInFlight;
+
+    /** When a quorum had replied, if the request {@linkplain #lacksOnlyResult lacks only its result}. */
+    long quorumNanos;
+
+    /** A replica that sent the digest on which enough replies agree and can be asked for the result, or {@link #NONE}. */
+    int substitute;
+
+    /** Whether the substitute has become the replier. */
+    boolean hasSubstituted;
 
     /** Whether the request has been sent more than once, or to an earlier primary. */
     boolean isRepeated;
@@ -146,6 +157,9 @@ final class OutstandingRequest {
                 all.count(vote(reply)) >= allNeeded || (!readOnly && committed.count(digest) >= committedNeeded);
         Outcome result = enough ? fullResult(digest) : null;
         quorumWithoutResult |= result == null && (enough || replies >= allNeeded);
+        if (enough && result == null && reply.replica() != replier) {
+            substitute = reply.replica();
+        }
         return result;
     }
 
@@ -189,6 +203,8 @@ final class OutstandingRequest {
     private void renew(long newTimestamp) {
         timestamp = newTimestamp;
         timeouts = 0;
+        substitute = NONE;
+        hasSubstituted = false;
         isRepeated = false;
         isEscalated = false;
         isDeferred = false;

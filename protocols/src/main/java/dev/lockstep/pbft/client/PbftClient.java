@@ -16,6 +16,7 @@ import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.Key;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.pbft.PbftMessage;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.PbftTimer;
 import dev.lockstep.pbft.Quorums;
@@ -54,6 +55,7 @@ public final class PbftClient implements Node {
     private final Key key;
     private final ViewEstimate view;
     private final ReplierSelector repliers;
+    private final MissingResults missing;
     private final boolean hasFlowControl;
 
     /** Whether the window stays enforced when operations expire, so that some expire without being sent. */
@@ -92,6 +94,7 @@ public final class PbftClient implements Node {
         key = Key.of(context);
         view = new ViewEstimate(quorums);
         repliers = new ReplierSelector(quorums.replicas(), retryNanos / 8);
+        missing = new MissingResults(quorums.replicas());
         hasFlowControl = Allowance.hasFlowControl(context);
         allowance = Allowance.of(context, cluster);
         shedsLoad = giveUpNanos > 0 && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context);
@@ -143,6 +146,8 @@ public final class PbftClient implements Node {
     public void timeout(NodeContext context, Timer timer) {
         if (timer == PbftTimer.PROBE) {
             probeIfStalled(context);
+        } else if (timer == PbftTimer.RESULT) {
+            missing.expire(context, lane -> requestResult(context, lane));
         } else {
             retryOverdue(context);
         }
@@ -215,15 +220,18 @@ public final class PbftClient implements Node {
         transmit(context, lane, signed);
     }
 
-    private void transmit(NodeContext context, OutstandingRequest lane, boolean signed) {
+    private Request newRequest(NodeContext context, OutstandingRequest lane, boolean signed) {
         long digest = Request.digest(id, lane.number, lane.timestamp, lane.operation(), lane.readOnly);
         Authenticator authenticator = signed || options.authentication() == PbftOptions.Authentication.SIGNATURES
                 ? key.sign(digest)
                 : key.codes(digest, quorums.replicas());
-        Request request = new Request(
-                id, lane.number, lane.timestamp, lane.operation(), lane.readOnly, lane.replier, authenticator);
         context.emit(new PbftEvent.Asked(lane.number, lane.timestamp, digest));
+        return new Request(
+                id, lane.number, lane.timestamp, lane.operation(), lane.readOnly, lane.replier, authenticator);
+    }
 
+    private void transmit(NodeContext context, OutstandingRequest lane, boolean signed) {
+        Request request = newRequest(context, lane, signed);
         if (lane.replier == Request.ALL || (isMulticast(lane) && !lane.isRepeated) || lane.readOnly) {
             for (int replica = 0; replica < quorums.replicas(); replica++) {
                 context.send(replica, request);
@@ -251,6 +259,7 @@ public final class PbftClient implements Node {
             return;
         }
         repliers.replied(from, reply.timestamp());
+        missing.replied(from, reply.timestamp(), context.monotonicNanos());
         int primary = view.primary();
         boolean isNewView = view.recordView(from, reply.view());
         count(context, reply);
@@ -265,13 +274,40 @@ public final class PbftClient implements Node {
         if (lane == null || !lane.isBusy() || lane.timestamp != reply.timestamp()) {
             return;
         }
+        boolean hadQuorum = lane.lacksOnlyResult();
         lane.addReply(reply);
         Outcome result = lane.result(reply, replyQuorum, quorums.quorum());
         if (result != null) {
+            if (result.sizeBytes() > PbftMessage.DIGEST_BYTES && lane.replier != Request.ALL) {
+                missing.recordLag(hadQuorum ? context.monotonicNanos() - lane.quorumNanos : 0, lane.hasSubstituted);
+            }
             context.emit(lane.replyCertificate(reply));
             succeeded(context, lane, result);
         } else if (lane.readOnly && lane.replies == quorums.replicas()) {
             // the replies do not match, so fall back to an ordered request (thesis §5.1.3)
+            reissueOrdered(context, lane);
+        } else if (lane.lacksOnlyResult() && RuntimeFeature.PROMPT_FULL_REPLIES.isIn(context)) {
+            lane.quorumNanos = hadQuorum ? lane.quorumNanos : context.monotonicNanos();
+            if (repliers.expectsNoMoreReplies(lane)) {
+                requestResult(context, lane);
+            } else if (!hadQuorum) {
+                missing.await(context, lane);
+            }
+        }
+    }
+
+    /**
+     * Requests a missing result from one replica that sent its digest (thesis §5.1.1). A read that has no such
+     * replica, or still no result after that, conflicts with a write and is ordered.
+     */
+    private void requestResult(NodeContext context, OutstandingRequest lane) {
+        avoidSilentReplier(lane);
+        if (lane.substitute != OutstandingRequest.NONE && lane.replier != Request.ALL && !lane.hasSubstituted) {
+            lane.hasSubstituted = true;
+            lane.replier = lane.substitute;
+            context.send(lane.replier, newRequest(context, lane, false));
+            missing.await(context, lane);
+        } else if (lane.readOnly) {
             reissueOrdered(context, lane);
         }
     }

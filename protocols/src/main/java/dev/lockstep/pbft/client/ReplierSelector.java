@@ -1,6 +1,7 @@
 package dev.lockstep.pbft.client;
 
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /**
  * Chooses the designated replier, which sends the client the full result (thesis §5.1.1). Selection is round-robin, but
@@ -36,6 +37,11 @@ final class ReplierSelector {
             next = silent.nextClearBit(0);
         }
         return next < replicas ? next : first;
+    }
+
+    /** Returns whether every replica that has not replied to a request is known to be silent. */
+    boolean expectsNoMoreReplies(OutstandingRequest lane) {
+        return IntStream.range(0, replicas).allMatch(replica -> lane.hasReply(replica) || silent.get(replica));
     }
 
     /** Records that a replica did not reply in time. */

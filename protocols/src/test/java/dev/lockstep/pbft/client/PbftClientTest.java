@@ -337,6 +337,62 @@ class PbftClientTest {
         assertThat(requests(2)).isEmpty();
     }
 
+    @Test
+    void theResultOfASilentReplierIsRequestedFromOneOtherReplica() {
+        PbftClient client = client(PbftOptions.DEFAULTS);
+        invoke(client, GET);
+        Request request = requests(0).get(0);
+        int other = (request.replier() + 2) % 4;
+        digest(client, (request.replier() + 1) % 4, request, FOUND);
+        digest(client, other, request, FOUND);
+        assertThat(context.remainingNanos(PbftTimer.RESULT)).isEqualTo(150_000_000);
+        context.clearEffects();
+
+        expireWaitForResult(client);
+
+        assertThat(context.sent()).hasSize(1);
+        assertThat(requests(other).get(0).replier()).isEqualTo(other);
+        reply(client, other, request, FOUND, false);
+        assertThat(succeeded()).isEqualTo(1);
+    }
+
+    @Test
+    void aReplierThatIsStillReplyingToEarlierRequestsIsNotReplaced() {
+        PbftClient client = withRequestsInFlight(2);
+        Request earlier = requests(0).get(0);
+        Request request = requests(0).get(1);
+        digest(client, (request.replier() + 1) % 4, request, FOUND);
+        digest(client, (request.replier() + 2) % 4, request, FOUND);
+        context.advance(Duration.ofMillis(1));
+        digest(client, request.replier(), earlier, FOUND);
+        context.clearEffects();
+
+        expireWaitForResult(client);
+        assertThat(context.sent()).isEmpty();
+        expireWaitForResult(client);
+        assertThat(context.sent()).hasSize(1);
+    }
+
+    @Test
+    void aReadWhoseRepliesDifferIsOrderedWithoutWaitingForTheRetryTimeout() {
+        PbftClient client = client(PbftOptions.DEFAULTS.withOptimizations(new Optimizations(true, false, true)));
+        invoke(client, GET);
+        Request request = requests(0).get(0);
+        reply(client, 0, request, FOUND, false);
+        reply(client, 1, request, FOUND, false);
+        reply(client, 2, request, Outcome.DONE, false);
+        context.clearEffects();
+
+        expireWaitForResult(client);
+
+        assertThat(requests(0)).singleElement().matches(again -> !again.readOnly());
+    }
+
+    private void expireWaitForResult(PbftClient client) {
+        context.expire(PbftTimer.RESULT);
+        client.timeout(context, PbftTimer.RESULT);
+    }
+
     private PbftClient withRequestsInFlight(int count) {
         PbftClient client = client(PbftOptions.DEFAULTS);
         for (int id = 0; id < count; id++) {
