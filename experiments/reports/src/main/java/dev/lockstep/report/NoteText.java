@@ -77,7 +77,7 @@ public final class NoteText {
             case LONG_STARTUP -> "the start-up took " + upTo + value + " s" + runs + ", and is not measured";
             case STARTUP_BACKLOG ->
                 "a backlog from the start-up drained in the window" + runs
-                        + ", which raises latency and utilization; start the load later";
+                        + ", which raises latency and utilization; start the load later, or omit its start";
             case FAULT_OUTSIDE_WINDOW ->
                 upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
                         + ", so latency and throughput may omit the impact";

@@ -323,13 +323,12 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         return Degradation.Tenths.of(startNanos, warmUpEndNanos(), untilNanos);
     }
 
-    /** Returns when the latency first fell to its steady-state mean in the window, which ends any warm-up that begins with it. */
+    /** Returns whether the detected warm-up begins with the window, and contains no later slow period. */
     @Internal
-    public long firstSteadyNanos() {
-        long openingNanos = bounds.openingNanos();
+    public boolean opensWithWarmUp() {
         return SteadyState.of(series, SteadyLatency.CONFIDENCE)
-                .map(steady -> series.firstAtMost(steady.mean(), openingNanos))
-                .orElse(openingNanos);
+                .filter(steady -> series.isWarmingUpAt(bounds.openingNanos(), steady))
+                .isPresent();
     }
 
     private long warmUpEndNanos() {

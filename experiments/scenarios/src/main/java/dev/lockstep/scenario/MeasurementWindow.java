@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a run that latency, throughput, success and costs describe. It does not change the run or its checks.
+ * The part of a run that latency, throughput, success and costs describe. It does not change the run or its checks,
+ * except that a load which is still waiting for the cluster starts at {@code from}.
  *
  * @param from the time since the start of the run at which the window opens; null for the end of the start-up
  * @param until the time at which it closes; null for the end of the load

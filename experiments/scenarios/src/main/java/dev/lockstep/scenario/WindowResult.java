@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     null
  * @param includesStartup whether the window opened before every group had served a request
  * @param warmUpLimitSeconds the latest end of a warm-up for the {@code steady} metrics: the first fault, action or load peak,
- *     or when the latency first fell to its steady level. It is {@code fromSeconds} if the scenario sets the window or the
- *     load waits for the cluster
+ *     or {@code fromSeconds} unless the window opens with the backlog of an early start
  * @param requests the outcomes and latencies of the requests
  * @param costs the costs per operation and the utilization of shared links, by the name of their metric
  * @param busiestNodes the utilization of the 16 replicas with the busiest CPU, and of those with the busiest NIC and disk; empty

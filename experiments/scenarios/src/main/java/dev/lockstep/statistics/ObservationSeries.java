@@ -2,6 +2,7 @@ package dev.lockstep.statistics;
 
 import dev.lockstep.node.Internal;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A time series of observations, stored as batch means. Batches start at five observations (White, "An effective
@@ -85,15 +86,30 @@ public final class ObservationSeries {
         return endNanos[batch];
     }
 
-    /** Returns the end of the first batch from a time on whose mean is at most a value, or {@link Long#MAX_VALUE}. */
+    /**
+     * Returns whether the warm-up of a steady state is one high period that is in progress at a given time. A batch is high if it
+     * exceeds all those of the steady state, and the period ends when a batch falls to the steady mean.
+     */
     @Internal
-    public long firstAtMost(double value, long fromNanos) {
-        for (int batch = 0; batch < batches; batch++) {
-            if (endNanos[batch] >= fromNanos && mean(batch, 0) <= value) {
-                return endNanos[batch];
-            }
-        }
-        return Long.MAX_VALUE;
+    public boolean isWarmingUpAt(long timeNanos, SteadyState steady) {
+        int first = batchAfter(timeNanos);
+        int cut = batchAfter(steady.warmUpEndNanos());
+        double high = IntStream.range(cut, batches)
+                .mapToDouble(batch -> mean(batch, 0))
+                .max()
+                .orElse(Double.POSITIVE_INFINITY);
+        return first < cut
+                && mean(first, 0) > high
+                && IntStream.range(first, cut)
+                        .mapToDouble(batch -> mean(batch, 0))
+                        .dropWhile(mean -> mean > steady.mean())
+                        .noneMatch(mean -> mean > high);
+    }
+
+    private int batchAfter(long timeNanos) {
+        return (int) Arrays.stream(endNanos, 0, batches)
+                .takeWhile(end -> end <= timeNanos)
+                .count();
     }
 
     /**

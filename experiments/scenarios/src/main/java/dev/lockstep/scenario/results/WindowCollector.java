@@ -215,10 +215,10 @@ public final class WindowCollector {
 
     /** Only a backlog from an early start is a warm-up. A slow period that does not begin with the window is a result. */
     private long warmUpLimitNanos(WindowMeasure.Outcome outcome) {
-        if (run.scenario().window() != null || run.scenario().workload().awaitsCluster()) {
-            return outcome.fromNanos();
-        }
-        return Math.min(outcome.untilNanos(), Math.min(bounds.warmUpLimitNanos(), source.firstSteadyNanos()));
+        Scenario scenario = run.scenario();
+        return scenario.window() == null && !scenario.workload().awaitsCluster() && source.opensWithWarmUp()
+                ? Math.min(outcome.untilNanos(), bounds.warmUpLimitNanos())
+                : outcome.fromNanos();
     }
 
     private static List<NodeUse> busiest(List<NodeUse> nodes) {
