@@ -27,8 +27,13 @@ final class BlockStage implements LinkStage {
         }
     }
 
+    /** Returns whether a rule blocks a link, which then counts as applied. */
     boolean blocks(int from, int to, LinkTransport transport) {
-        return active.next(from, to, transport, RuleIndex.NONE) != RuleIndex.NONE;
+        int position = active.next(from, to, transport, RuleIndex.NONE);
+        if (position != RuleIndex.NONE) {
+            active.get(position).markApplied();
+        }
+        return position != RuleIndex.NONE;
     }
 
     @Override

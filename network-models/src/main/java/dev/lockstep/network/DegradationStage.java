@@ -38,6 +38,7 @@ final class DegradationStage implements LinkStage {
     }
 
     double meanDelayNanos() {
+        activation.markApplied();
         return rule.loss() >= 1 || rule.corrupt() >= 1 ? Double.POSITIVE_INFINITY : delayNanos.mean();
     }
 

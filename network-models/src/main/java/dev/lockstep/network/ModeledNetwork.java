@@ -307,7 +307,7 @@ public final class ModeledNetwork implements Network {
 
     /**
      * Returns the mean delay of a link under the active faults, without queueing. It is infinite if no message gets
-     * through. Lanes may call this concurrently.
+     * through. The faults count as applied. Lanes may call this concurrently.
      */
     @Internal
     public double expectedDelayNanos(int from, int to) {
