@@ -11,6 +11,7 @@ class VoterChangesTest {
 
     private static final String TWO_LEADERS = """
             protocol: raft
+            runtimeRevision: 6 # the seeds were found with it
             nodes: %d
             options: {membership: {ownTermFirst: false}}
             workload: {openLoop: {rate: 10}}

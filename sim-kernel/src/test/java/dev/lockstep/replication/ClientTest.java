@@ -1,0 +1,77 @@
+package dev.lockstep.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.hosting.Hosting;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.Administer;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Value;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.testing.Effect;
+import dev.lockstep.testing.RecordingContext;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClientTest {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Invoke READ = new Invoke(1, new KeyValueOperation.Get("k"));
+
+    private final RecordingContext context = new RecordingContext(3);
+    private final Node client = Hosting.node(services -> new Client(
+            services,
+            new Client.Policy(SECOND, false, false, 10),
+            new Routing(Failover.of(new Cluster(3, 1), 3, 0), SECOND)));
+
+    @BeforeEach
+    void start() {
+        client.start(context);
+    }
+
+    @Test
+    void anExitMovesTheReadsAndAbandonsTheWritesThatMayNotBeRetried() {
+        input(READ);
+        input(new Invoke(2, new KeyValueOperation.Put("k", Value.of("a"))));
+        input(new ConnectionNotice(0, false));
+
+        assertThat(context.sent()).extracting(Effect.Sent::to).containsExactly(0, 0, 1);
+        assertThat(context.emitted()).contains(new ClientEvent.Abandoned(2, "connection closed"));
+    }
+
+    @Test
+    void aHintToAServerThatHasExitedIsNotFollowed() {
+        input(new ConnectionNotice(0, false));
+        input(READ);
+        rejectLast(1, 0);
+
+        assertThat(context.sent()).extracting(Effect.Sent::to).containsExactly(1);
+    }
+
+    @Test
+    void anActionGoesToTheLeaderThatAnOperationHasFound() {
+        input(READ);
+        rejectLast(0, 2);
+        input(new Administer(7, new GroupAction.TransferLeadership(1)));
+
+        assertThat(context.sent()).extracting(Effect.Sent::to).containsExactly(0, 2, 2);
+    }
+
+    private void rejectLast(int server, int hint) {
+        Request request =
+                (Request) context.sent().get(context.sent().size() - 1).message();
+        client.receive(context, server, request.rejected(hint, "not the leader"));
+    }
+
+    private void input(Message message) {
+        client.receive(context, NodeContext.ENVIRONMENT, message);
+    }
+}
