@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.explore.HuntFile;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.SessionRow;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +61,21 @@ class ReleasedFilesTest {
         List<StoredRun> runs = StoredSweep.read(sweep).readRuns(sweep);
         assertThat(runs).extracting(StoredRun::seed).containsExactly(1L, 2L, 1L, 2L);
         assertThat(runs).allSatisfy(run -> assertThat(run.figures()).containsKey("operationsPerSecond"));
+    }
+
+    /** This file is from commit df2b22c, whose preset lacked some of today's values. */
+    @Test
+    @Tag("ci")
+    void anExplorationOfABuildWithoutGitResumesInTheRevisionThatGivesItsScenario() throws IOException {
+        Path stored = FILES.resolve("formats/df2b22c/explore");
+        Path file = Files.writeString(
+                folder.resolve("hunt-e2.json"),
+                Files.readString(stored.resolve("hunt-e2.json")).replace("+df2b22c", "+unknown"));
+        String scenario = stored.resolve("s.yaml").toString();
+
+        assertThat(execute("explore", scenario, "--seeds=1..3", "--jobs=1", "--cover=none", "--out=" + folder))
+                .contains("resuming after 2 runs");
+        assertThat(HuntFile.read(file).revision()).isEqualTo(4);
     }
 
     @Test

@@ -236,12 +236,23 @@ public record HuntFile(
     private ScenarioTree asBegun(ScenarioTree tree, List<String> assignments) {
         // A scenario that sets its revision may have begun in any later release, and one of those may have fixed its
         // workload.
-        return IntStream.rangeClosed(revision(), RuntimeRevision.LATEST)
+        return IntStream.concat(
+                        IntStream.rangeClosed(revision(), RuntimeRevision.LATEST),
+                        IntStream.of(StoredRevision.LAST_UNSTORED, RuntimeRevision.FIRST)
+                                .filter(this::mayHaveRevision))
                 .mapToObj(tree::asOfRelease)
                 .flatMap(candidate -> Stream.of(candidate, candidate.withFixedWorkload()))
                 .filter(candidate -> hasScenario(candidate.with(assignments)))
                 .findFirst()
                 .orElse(tree.asOfRelease(revision()));
+    }
+
+    /** If neither the scenario nor the version names the revision, only the stored values can show it. */
+    private boolean mayHaveRevision(int candidate) {
+        boolean isUnknown = subject != null
+                && !StoredRevision.isIn(subject.scenario)
+                && !LockstepVersion.namesCommit(lockstepVersion);
+        return isUnknown ? candidate <= revision() : candidate == revision();
     }
 
     private boolean hasScenario(ScenarioTree tree) {
@@ -376,7 +387,7 @@ public record HuntFile(
         }
         String other = "another scenario, --set or --strategy (";
         Integer requested = plan.scenario().runtimeRevision();
-        if (requested != null && requested != revision()) {
+        if (requested != null && !mayHaveRevision(requested)) {
             return Optional.of(other + "runtimeRevision changed from " + revision() + " to " + requested + ")");
         }
         if (subject != null) {

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -393,19 +394,21 @@ public record StoredSweep(
                     + SweepFolder.SWEEP_JSON);
         }
         StoredSweep stored = FORMAT.read(file, firstShard.resolve(SweepFolder.SWEEP_JSON), StoredSweep.class);
-        return stored.runtimeRevision != null
-                ? stored
-                : stored.with(stored.lockstepVersion, stored.complete, stored.revisionOfColumns(directory), null);
+        if (stored.runtimeRevision != null) {
+            return stored;
+        }
+        // merged shards have the version of the release that ran them, and the columns of the one that merged them
+        int revision = Math.min(stored.defaultRevision(), revisionOfColumns(directory));
+        return stored.with(stored.lockstepVersion, stored.complete, revision, null);
     }
 
-    /** Recognizes a release that did not store its revision by the column with which it continued after those of the first. */
-    private int revisionOfColumns(Path directory) {
+    /** Recognizes a release that did not store its revision by the first column that it added to those of the first release. */
+    private static int revisionOfColumns(Path directory) {
         List<String> columns = CsvFile.header(SweepFolder.runs(directory));
-        int next = columns.indexOf("peakRecoverySeconds") + 1;
-        if (next == 0 || next == columns.size()) {
-            return defaultRevision();
+        if (columns.isEmpty()) {
+            return StoredRevision.LAST_IMPLIED;
         }
-        return switch (columns.get(next)) {
+        return switch (Iterables.get(columns, columns.indexOf("peakRecoverySeconds") + 1, "")) {
             case "retryAmplification" -> StoredRevision.LAST_IMPLIED;
             case "controllerOptionChanges" -> StoredRevision.LAST_UNSTORED;
             default -> RuntimeRevision.FIRST;
