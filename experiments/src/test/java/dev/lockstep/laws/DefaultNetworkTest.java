@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run without a congestion window agrees with one that uses CUBIC, or has a note that names the setting. */
 class DefaultNetworkTest {
@@ -46,6 +47,7 @@ class DefaultNetworkTest {
         "50ms, 0.005, 0.7, 100kB, NOTED",
         "50ms, 0, 0.7, 100kB, NOTED",
         "250us, 0, 1, 400kB, NOTED",
+        "250us, 0, 2, 60kB, NOTED",
         "50ms, 0, 2, 5kB, WITHIN",
         "50ms, 0, 50, 100, WITHIN",
         "250us, 0, 20, 100kB, WITHIN"
@@ -57,6 +59,19 @@ class DefaultNetworkTest {
                 + ", operations: {readShare: 0, valueSize: " + size + "}}}}");
 
         assertThat(outcome(scenario, 1)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "protocol: pbft, nodes: 7, faults: [{crash: {node: leader, at: 4s}}]",
+                "protocol: pbft, nodes: 7, faults: [{crash: {node: 1, at: 3s, lasts: 2s}}]",
+                "protocol: raft, nodes: 7, faults: [{isolate: {node: 2, at: 3s, lasts: 4s}}]"
+            })
+    void theBurstsOfARecoveryOnALanAreNotNoted(String fields) {
+        Scenario scenario = Scenario.fromYaml("{" + fields + ", workload: {openLoop: {rate: 20}}, duration: 12s}");
+
+        assertThat(outcome(scenario, 1)).isEqualTo(Outcome.WITHIN);
     }
 
     @Test

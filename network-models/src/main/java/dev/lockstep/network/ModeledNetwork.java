@@ -215,6 +215,12 @@ public final class ModeledNetwork implements Network {
                 untilSeconds);
     }
 
+    /** Returns whether {@link #omittedDelays} covers a message from or to a client that had several packets. */
+    @Internal
+    public boolean hasLargeClientMessages() {
+        return lanes.stream().anyMatch(lane -> lane.clientDelays.hasLargeMessages());
+    }
+
     /**
      * Returns a view of this network for a set of nodes that communicate only with each other. Different lanes may
      * transmit concurrently, but not while rules change.

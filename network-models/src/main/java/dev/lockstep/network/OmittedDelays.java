@@ -25,6 +25,8 @@ public final class OmittedDelays {
     /** A row for each period, with the messages and then the seconds of each length of delay. */
     private long[] @Nullable [] rows = {};
 
+    private boolean hasLargeMessages;
+
     /**
      * The traffic that would have been delayed by about the same time.
      *
@@ -34,6 +36,15 @@ public final class OmittedDelays {
     public record Bucket(double delayNanos, double messages, double linkSeconds) {}
 
     OmittedDelays() {}
+
+    /** Records that a message had several packets, whether or not it would have been delayed. */
+    void addLargeMessage() {
+        hasLargeMessages = true;
+    }
+
+    boolean hasLargeMessages() {
+        return hasLargeMessages;
+    }
 
     void add(long sentNanos, double delayNanos, double messages, double linkNanos) {
         if (delayNanos < NANOS_PER_MICRO || messages <= 0) {

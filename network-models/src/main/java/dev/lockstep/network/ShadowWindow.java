@@ -91,6 +91,9 @@ final class ShadowWindow {
     private void transfer(Flight flight, boolean waits, OmittedDelays omitted) {
         double fullPackets = (double) flight.sizeBytes() / PACKET_BYTES;
         double packets = waits ? fullPackets : Math.max(1, Math.ceil(fullPackets));
+        if (fullPackets > 1) {
+            omitted.addLargeMessage();
+        }
         if (!flight.arrives()) {
             lose(flight, packets, omitted);
         }

@@ -31,6 +31,12 @@ final class OmittedCongestion {
 
     private static final double TAIL_REQUESTS = 0.001;
 
+    /**
+     * If requests and replies fit in one packet each, shorter waits do not count. They are a few round trips of a LAN, in the
+     * burst of a view change or a catch-up, for which requests wait much longer or not at all.
+     */
+    private static final double LAN_WAIT_NANOS = 2e6;
+
     /** A protocol with such a metric responds before it replicates, so links between replicas delay only that metric. */
     private static final List<String> SPREAD_SECONDS =
             List.of("writeSpreadMedianSeconds", "userEventMedianSeconds", "lastDeliverySeconds", "tLastSeconds");
@@ -73,7 +79,7 @@ final class OmittedCongestion {
     private static boolean addsToBacklog(Scenario scenario, ModeledNetwork network, WindowResult window) {
         LatencySummary latency = window.requests().latency();
         double served = window.requests().operationsPerSecond() * (window.untilSeconds() - window.fromSeconds());
-        double stalledNanos = network.omittedDelays(false, 0, window.untilSeconds()).stream()
+        double stalledNanos = buckets(network, false, 0, window)
                 .mapToDouble(bucket ->
                         Math.min(bucket.delayNanos() * bucket.messages(), bucket.linkSeconds() * NANOS_PER_SECOND))
                 .sum();
@@ -91,9 +97,16 @@ final class OmittedCongestion {
     private static List<Delay> delays(
             Scenario scenario, ModeledNetwork network, WindowResult window, boolean ofClients) {
         int copies = ofClients ? 1 : copies(scenario);
-        return network.omittedDelays(ofClients, window.fromSeconds(), window.untilSeconds()).stream()
+        return buckets(network, ofClients, window.fromSeconds(), window)
                 .map(bucket -> new Delay(bucket.delayNanos(), perRequest(bucket, window, scenario.groups()) / copies))
                 .toList();
+    }
+
+    private static Stream<Bucket> buckets(
+            ModeledNetwork network, boolean ofClients, double fromSeconds, WindowResult window) {
+        double minNanos = network.hasLargeClientMessages() ? 0 : LAN_WAIT_NANOS;
+        return network.omittedDelays(ofClients, fromSeconds, window.untilSeconds()).stream()
+                .filter(bucket -> bucket.delayNanos() >= minNanos);
     }
 
     /** A message delays one request, or as a batch all that reached its group since the previous message. */
