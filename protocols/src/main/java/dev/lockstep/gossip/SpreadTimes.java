@@ -15,12 +15,15 @@ import java.util.TreeMap;
 
 /**
  * The Kaplan-Meier estimate of how long items take. An item that was not observed to its end is right-censored: it is assumed to
- * take as long as the others that reached its age. If it has outlasted all of them, what depends on it is a {@link LowerBound}.
+ * take as long as the others that reached its age. If it has outlasted all of them, what depends on it can be a {@link LowerBound}.
  */
 @Internal
 public final class SpreadTimes {
     /** An unfinished item is stalled once it is this many times as old as the slowest finished one became. */
     private static final int STALLED = 2;
+
+    /** Under a steady load, this fraction of the items may outlast all finished ones by chance. */
+    private static final double ORDINARY_TAIL = 0.2;
 
     private static final double ROUNDING_ERROR = 1e-9;
     private static final MathContext PRECISION = new MathContext(4, RoundingMode.DOWN);
@@ -70,13 +73,17 @@ public final class SpreadTimes {
         return !isEmpty() && isOverdue(countsByNanos.lastKey() / STALLED);
     }
 
+    /** A quantile that falls on overdue items is the age of the oldest, and a lower bound unless they are the ordinary tail. */
     public Number quantileSeconds(double quantile) {
+        double overdue = 1;
         for (Map.Entry<Long, Double> step : survival().entrySet()) {
-            if (step.getValue() <= 1 - quantile + ROUNDING_ERROR) {
+            overdue = step.getValue();
+            if (overdue <= 1 - quantile + ROUNDING_ERROR) {
                 return step.getKey() / NANOS_PER_SECOND;
             }
         }
-        return LowerBound.when(true, maxSeconds());
+        return LowerBound.when(
+                hasStalled() || overdue > ORDINARY_TAIL, maxSeconds().doubleValue());
     }
 
     public Number meanSeconds() {

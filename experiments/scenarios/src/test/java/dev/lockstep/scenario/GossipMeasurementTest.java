@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.gossip.SpreadTimes;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.protocol.LowerBound;
 import java.util.List;
@@ -62,6 +63,17 @@ class GossipMeasurementTest {
         assertThat(LowerBound.namesIn(values, List.of()))
                 .contains("messagesPerOperation", "bytesPerOperation", "cpuMicrosPerOperation")
                 .doesNotContain("tLastSeconds");
+    }
+
+    @Test
+    void aWriteInFlightThatIsTheSlowestByChanceMakesNoLowerBound() {
+        SpreadTimes times = new SpreadTimes();
+        times.add(3_000_000_000L, true, 30);
+        times.add(4_000_000_000L, false, 1);
+        assertThat(times.quantileSeconds(0.99)).isEqualTo(4.0);
+
+        times.add(4_000_000_000L, false, 9);
+        assertThat(times.quantileSeconds(0.99)).isInstanceOf(LowerBound.class);
     }
 
     @Test
