@@ -46,9 +46,6 @@ public final class PublishingClient implements Node {
     /** The longest back-off, in retry timeouts. Without a limit, an item would wait as long after an outage as it did during it. */
     private static final int MAX_BACKOFF = 4;
 
-    /** After this many unusable nodes in a row, the client takes the next usable one. */
-    private static final int MAX_SAMPLES = 8;
-
     private final Duration retryTimeout;
     private final Cluster cluster;
     private final long maxAgeNanos;
@@ -233,23 +230,14 @@ public final class PublishingClient implements Node {
         List<Integer> local = pending.containsKey(publish.item())
                 ? List.of()
                 : cluster.places().localReplicas().of(context.id());
-        int node = randomUsableNode(context, local);
+        int node = failover(context).sample(() -> randomNode(context, local));
         pending.put(publish.item(), new Pending(publish, node, invokedNanos, context.monotonicNanos()));
         context.send(node, publish);
     }
 
-    /** Prefers the given nodes. If there are none, all nodes are equally likely. */
-    private int randomUsableNode(NodeContext context, List<Integer> local) {
-        int node = 0;
-        for (int i = 0; i < MAX_SAMPLES; i++) {
-            int choice =
-                    (int) Draws.below(context.draw(Draw.NODE), local.isEmpty() ? cluster.replicas() : local.size());
-            node = local.isEmpty() ? choice : local.get(choice);
-            if (failover(context).isUsable(node)) {
-                return node;
-            }
-        }
-        int usable = failover(context).nearest(node);
-        return usable == Failover.NONE ? node : usable;
+    /** Returns one of the given nodes, or any if there are none. */
+    private int randomNode(NodeContext context, List<Integer> local) {
+        int choice = (int) Draws.below(context.draw(Draw.NODE), local.isEmpty() ? cluster.replicas() : local.size());
+        return local.isEmpty() ? choice : local.get(choice);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 
 /**
  * The rule by which a built-in client chooses its server. All operations of a client share one instance.
@@ -23,6 +24,8 @@ public final class Failover {
 
     /** Limits the wait before a reconnection to 32 times the first. */
     private static final int MAX_DOUBLINGS = 5;
+
+    private static final int MAX_SAMPLES = 8;
 
     private final int servers;
     private final int home;
@@ -154,6 +157,22 @@ public final class Failover {
             }
         }
         return remote;
+    }
+
+    /**
+     * Samples servers until one is usable, so that the successor of a failed server does not get all of its load. After
+     * a few attempts, returns the {@link #nearest} to the last, or that one itself if none is usable.
+     */
+    public int sample(IntSupplier random) {
+        int candidate = NONE;
+        for (int i = 0; i < MAX_SAMPLES; i++) {
+            candidate = random.getAsInt();
+            if (isEndpoint.test(candidate) && isUsable(candidate)) {
+                return candidate;
+            }
+        }
+        int usable = nearest(candidate);
+        return usable == NONE ? candidate : usable;
     }
 
     /** Returns the next usable server in a cycle through all of them, or the next at all if none is usable. */

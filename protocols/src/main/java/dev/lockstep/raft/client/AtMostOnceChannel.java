@@ -16,6 +16,7 @@ import dev.lockstep.raft.RaftTimer;
 import dev.lockstep.raft.RequestOptions;
 import dev.lockstep.raft.client.PendingOperations.Pending;
 import dev.lockstep.raft.client.RequestChannel.RequestFactory;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,7 +233,8 @@ final class AtMostOnceChannel implements ClientChannel {
 
     /** Chooses a usable server at random, so that the clients of a lost member spread over the others. */
     private void chooseTarget(NodeContext context) {
-        int server = failover.nearest((int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers));
+        IntSupplier random = () -> (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers);
+        int server = failover.nearest(isLegacy ? random.getAsInt() : failover.sample(random));
         isDisconnected = server == Failover.NONE;
         if (isDisconnected) {
             nextAttemptNanos = context.monotonicNanos() + retryNanos;
