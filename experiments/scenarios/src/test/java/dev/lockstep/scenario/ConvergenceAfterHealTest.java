@@ -58,6 +58,19 @@ class ConvergenceAfterHealTest {
                 .isCloseTo(result.measures().get("lastDifferentSeconds").doubleValue(), within(1e-6));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"isolate", "crash"})
+    void afterALoadWithDeletionsGossipHasConvergedWhenTheMapsAreEqual(String fault) {
+        RunResult result = run(
+                GOSSIP + ", workload: {openLoop: {rate: 100, stop: 4900ms,"
+                        + " operations: {keys: {count: 20}, writes: {put: 1, delete: 1}}}}",
+                "{" + fault + ": {node: 1, at: 3s, lasts: 2s}}");
+
+        assertThat(result.measures().get("deletes").longValue()).isPositive();
+        assertThat(5 + Metrics.value(result, Metrics.CONVERGENCE_AFTER_HEAL).orElseThrow())
+                .isCloseTo(result.measures().get("lastDifferentSeconds").doubleValue(), within(1e-6));
+    }
+
     @Test
     void writesThatACrashDestroysAfterTheHealAreNotAwaited() {
         assertThat(seconds(

@@ -108,11 +108,12 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowCon
     @Override
     public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
         KeyNumbers keys = new KeyNumbers();
+        DeletionMeasure deletions = new DeletionMeasure(cluster, keys);
         return List.of(
                 new ConvergenceMeasure(cluster),
                 new ExchangeMeasure(),
-                new DeletionMeasure(cluster, keys),
-                new HealMeasure(options, cluster, keys),
+                deletions,
+                new HealMeasure(options, cluster, keys, deletions.values()),
                 new WriteSpreadMeasure(cluster, keys));
     }
 

@@ -27,6 +27,11 @@ final class DeletionMeasure implements Measure {
         values = new ReplicaVersions(cluster, keys);
     }
 
+    /** Returns the values that the replicas have stored. The caller must observe each event after this measure. */
+    ReplicaVersions values() {
+        return values;
+    }
+
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored) {

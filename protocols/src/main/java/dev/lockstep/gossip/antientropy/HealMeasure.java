@@ -8,6 +8,7 @@ import dev.lockstep.protocol.Measure;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,11 @@ final class HealMeasure implements Measure {
     private final Cluster cluster;
     private final int newerSeeds;
     private final KeyNumbers keys;
-    private final ReplicaVersions versions;
+    private final ReplicaVersions values;
+
+    /** The entries that {@link #values} lacks: death certificates, and seeds that only one replica starts with. */
+    private final ReplicaVersions others;
+
     private final HealTimer timer = new HealTimer();
     private final BitSet up = new BitSet();
 
@@ -31,11 +36,12 @@ final class HealMeasure implements Measure {
 
     private int awaitedCount;
 
-    HealMeasure(AntiEntropyOptions options, Cluster cluster, KeyNumbers keys) {
+    HealMeasure(AntiEntropyOptions options, Cluster cluster, KeyNumbers keys, ReplicaVersions values) {
         this.cluster = cluster;
         this.newerSeeds = options.seeding().newer();
         this.keys = keys;
-        this.versions = new ReplicaVersions(cluster, keys);
+        this.values = values;
+        this.others = new ReplicaVersions(cluster, keys);
     }
 
     @Override
@@ -56,10 +62,12 @@ final class HealMeasure implements Measure {
     }
 
     private void onStored(int node, AntiEntropyEvent.Stored stored) {
-        versions.put(node, stored.key(), stored.version());
         int key = keys.number(stored.key());
         if (stored.isWrite() && stored.isCertificate()) {
             deletions.merge(key, stored.version(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+        }
+        if (newerSeeds > 0 || !deletions.isEmpty()) {
+            others.put(node, stored.key(), stored.isCertificate() ? stored.version() : null);
         }
         releaseIfSpread(key);
     }
@@ -68,11 +76,11 @@ final class HealMeasure implements Measure {
         if (event instanceof NodeLifecycle.Started) {
             up.set(node);
             for (int seed = 0; node == 0 && seed < newerSeeds; seed++) {
-                versions.put(node, AntiEntropyNode.seedKey(seed), AntiEntropyNode.SEEDED_NEWER);
+                others.put(node, AntiEntropyNode.seedKey(seed), AntiEntropyNode.SEEDED_NEWER);
             }
         } else if (event instanceof NodeLifecycle.Crashed) {
             up.clear(node);
-            versions.clear(node);
+            others.clear(node);
             for (int key = 0; key < awaited.length; key++) {
                 releaseIfSpread(key);
             }
@@ -83,7 +91,9 @@ final class HealMeasure implements Measure {
         awaited = new Version[keys.size()];
         awaitedCount = 0;
         for (int key = 0; key < awaited.length; key++) {
-            awaited[key] = versions.newest(key);
+            Version value = values.newest(key);
+            Version other = others.newest(key);
+            awaited[key] = value == null || (other != null && other.compareTo(value) > 0) ? other : value;
             awaitedCount += awaited[key] == null ? 0 : 1;
             releaseIfSpread(key);
         }
@@ -94,13 +104,17 @@ final class HealMeasure implements Measure {
         if (version == null) {
             return;
         }
-        int holders = versions.holders(key, held -> held.compareTo(version) >= 0);
+        int holders = holders(key, held -> held.compareTo(version) >= 0);
         // a death certificate may have expired, so a replica without any entry also has the deletion
-        int expected = version.equals(deletions.get(key)) ? versions.holders(key, any -> true) : up.cardinality();
+        int expected = version.equals(deletions.get(key)) ? holders(key, any -> true) : up.cardinality();
         if (holders == expected || holders == 0) {
             awaited[key] = null;
             awaitedCount--;
         }
+    }
+
+    private int holders(int key, Predicate<Version> matches) {
+        return values.holders(key, matches) + others.holders(key, matches);
     }
 
     @Override
