@@ -148,8 +148,11 @@ mutants:
     known: model of Raft §8
     edits:
       - in: raft/client/RequestChannel
-        replace: if (lastResponseNanos < overdue.sentNanos) {
+        replace: if (isSilentSince(overdue.sentNanos)) {
         by: if (lastResponseNanos < 0) {
+      - in: raft/client/RequestChannel
+        replace: silenceDeadlineNanos = lastResponseNanos + timeoutNanos + searchNanos;
+        by: silenceDeadlineNanos = Long.MAX_VALUE;
   # replication
   - name: commits-older-terms-by-counting
     fault: a leader counts replicas of entries of older terms, and commits them

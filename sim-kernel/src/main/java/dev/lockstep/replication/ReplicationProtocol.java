@@ -133,7 +133,7 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         Client.Policy policy = new Client.Policy(
                 clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options), maxOutstanding(options));
         Routing routing = RuntimeFeature.SHARED_FAILOVER.isIn(context)
-                ? new Routing(
+                ? new SharedRouting(
                         Failover.of(cluster, context.id(), context.id() % cluster.replicas()), electionTimeout(options))
                 : new LegacyRouting(cluster.replicas(), context.id());
         return Hosting.node(services -> new Client(services, policy, routing));

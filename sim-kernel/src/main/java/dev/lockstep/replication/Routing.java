@@ -3,94 +3,33 @@ package dev.lockstep.replication;
 import dev.lockstep.hosting.Services;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
-import java.time.Duration;
 
-/** Chooses the servers for the operations and the administrative actions of a {@link Client}, by one {@link Failover}. */
-class Routing {
+/** Chooses the servers for the operations and the administrative actions of a {@link Client}. */
+sealed interface Routing permits SharedRouting, LegacyRouting {
 
-    /** The election timeouts that a failover may take: one to detect the failure, and a few elections. */
-    private static final int TIMEOUTS_PER_FAILOVER = 4;
+    default void start(Services services) {}
 
-    final Failover failover;
-    private final Duration electionTimeout;
+    int leader();
 
-    /** When a server last became suspected. */
-    private long suspectedNanos;
+    int leaderForOrders();
 
-    Routing(Failover failover, Duration electionTimeout) {
-        this.failover = failover;
-        this.electionTimeout = electionTimeout;
-    }
+    /** Returns the server for a read that any replica may serve, given the previous one or {@link Failover#NONE}. */
+    int replicaAfter(int previous);
 
-    void start(Services services) {
-        services.emit(new ConnectionNotice.Subscribed());
-    }
+    default void onResponse(int from) {}
 
-    int leader() {
-        return failover.server();
-    }
+    /** Follows the leader hint of a rejection, or else moves on. Returns whether it followed the hint. */
+    boolean onRefusal(Services services, int from, int hint);
 
-    int leaderForOrders() {
-        return leader();
-    }
-
-    /** Returns the server for a read that any replica may serve, given that of the previous attempt, if any. */
-    int replicaAfter(int previous) {
-        if (previous != Failover.NONE) {
-            return failover.after(previous);
-        }
-        return failover.isUsable(failover.home()) ? failover.home() : failover.after(failover.home());
-    }
-
-    void onResponse(int from) {
-        failover.onResponse(from);
-    }
-
-    /**
-     * Follows the leader hint of a rejection, or else moves on, and returns whether it followed the hint. Servers name a
-     * failed leader until they notice the failure, so a hint to a suspected server counts only after that time.
-     */
-    boolean onRefusal(Services services, int from, int hint) {
-        boolean isCredible = hint >= 0
-                && hint != from
-                && !failover.isClosed(hint)
-                && (failover.isUsable(hint) || coversElection(services.nanoTime() - suspectedNanos));
-        if (isCredible) {
-            failover.use(hint);
-        } else {
-            failover.leave(from);
-        }
-        return isCredible;
-    }
-
-    void onOrderRefused(Services services, int from, int hint) {
-        onResponse(from);
-        onRefusal(services, from, hint);
-    }
+    void onOrderRefused(Services services, int from, int hint);
 
     /** Leaves a silent server, and returns whether that has just become suspected. */
-    boolean onTimeout(Services services, int server) {
-        boolean isNew = failover.isUsable(server);
-        suspectedNanos = isNew ? services.nanoTime() : suspectedNanos;
-        // Without a back-off, because no other server can replace a leader that is only slow.
-        failover.onTimeout(server, 0, services::emit);
-        failover.leave(server);
-        return isNew;
-    }
+    boolean onTimeout(Services services, int server);
 
-    void onOrderTimeout(Services services, int server) {
-        onTimeout(services, server);
-    }
+    void onOrderTimeout(Services services, int server);
 
-    void onConnection(ConnectionNotice notice) {
-        failover.onReconnection(notice);
-        if (!failover.isUsable(leader())) {
-            failover.leave(leader());
-        }
-    }
+    default void onConnection(ConnectionNotice notice) {}
 
     /** Returns whether this time suffices to replace a leader. */
-    boolean coversElection(long nanos) {
-        return nanos / TIMEOUTS_PER_FAILOVER >= electionTimeout.toNanos();
-    }
+    boolean coversElection(long nanos);
 }

@@ -357,8 +357,7 @@ final class RequestChannel implements ClientChannel {
         }
         backoff.onRetry(context);
         window.enforce();
-        // A closed loop sends its next operation at the very time of the last response.
-        if (lastResponseNanos < overdue.sentNanos || (lastResponseNanos == overdue.sentNanos && !setup.isLegacy())) {
+        if (isSilentSince(overdue.sentNanos)) {
             leaveSilentTarget(context);
             return;
         }
@@ -371,6 +370,11 @@ final class RequestChannel implements ClientChannel {
             }
             overdue = pending.leastRecentlySent();
         }
+    }
+
+    /** A closed loop sends its next operation at the very time of the last response. */
+    private boolean isSilentSince(long sentNanos) {
+        return setup.isLegacy() ? lastResponseNanos < sentNanos : lastResponseNanos <= sentNanos;
     }
 
     /**

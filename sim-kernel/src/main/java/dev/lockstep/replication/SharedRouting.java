@@ -1,0 +1,104 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.hosting.Services;
+import dev.lockstep.protocol.ConnectionNotice;
+import dev.lockstep.protocol.Failover;
+import java.time.Duration;
+
+/** The routing by one {@link Failover}, which operations and administrative actions share. */
+final class SharedRouting implements Routing {
+
+    /** The election timeouts that a failover may take: one to detect the failure, and a few elections. */
+    private static final int TIMEOUTS_PER_FAILOVER = 4;
+
+    private final Failover failover;
+    private final Duration electionTimeout;
+
+    /** When a server last became suspected. */
+    private long suspectedNanos;
+
+    SharedRouting(Failover failover, Duration electionTimeout) {
+        this.failover = failover;
+        this.electionTimeout = electionTimeout;
+    }
+
+    @Override
+    public void start(Services services) {
+        services.emit(new ConnectionNotice.Subscribed());
+    }
+
+    @Override
+    public int leader() {
+        return failover.server();
+    }
+
+    @Override
+    public int leaderForOrders() {
+        return leader();
+    }
+
+    @Override
+    public int replicaAfter(int previous) {
+        if (previous != Failover.NONE) {
+            return failover.after(previous);
+        }
+        return failover.isUsable(failover.home()) ? failover.home() : failover.after(failover.home());
+    }
+
+    @Override
+    public void onResponse(int from) {
+        failover.onResponse(from);
+    }
+
+    /**
+     * Servers name a failed leader until they notice the failure, so a hint to a suspected server counts only after
+     * that time.
+     */
+    @Override
+    public boolean onRefusal(Services services, int from, int hint) {
+        boolean isCredible = hint >= 0
+                && hint != from
+                && !failover.isClosed(hint)
+                && (failover.isUsable(hint) || coversElection(services.nanoTime() - suspectedNanos));
+        if (isCredible) {
+            failover.use(hint);
+        } else {
+            failover.leave(from);
+        }
+        return isCredible;
+    }
+
+    @Override
+    public void onOrderRefused(Services services, int from, int hint) {
+        onResponse(from);
+        onRefusal(services, from, hint);
+    }
+
+    @Override
+    public boolean onTimeout(Services services, int server) {
+        boolean isNew = failover.isUsable(server);
+        suspectedNanos = isNew ? services.nanoTime() : suspectedNanos;
+        // Without a back-off, because no other server can replace a leader that is only slow.
+        failover.onTimeout(server, 0, services::emit);
+        failover.leave(server);
+        return isNew;
+    }
+
+    @Override
+    public void onOrderTimeout(Services services, int server) {
+        onTimeout(services, server);
+    }
+
+    @Override
+    public void onConnection(ConnectionNotice notice) {
+        failover.onReconnection(notice);
+        if (!failover.isUsable(leader())) {
+            failover.leave(leader());
+        }
+    }
+
+    @Override
+    public boolean coversElection(long nanos) {
+        return nanos / TIMEOUTS_PER_FAILOVER >= electionTimeout.toNanos();
+    }
+}
