@@ -3,6 +3,7 @@ package dev.lockstep.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
@@ -343,6 +344,10 @@ class ReleaseOracleTest {
         if (before.exitCode() == 1 && expected.get("verdicts") instanceof ObjectNode verdicts) {
             // its only key is the check that found the failure first
             verdicts.removeAll();
+        }
+        if (expected.get("caveats") instanceof ArrayNode caveats) {
+            // the internal data of the notes, which follow the current definitions
+            caveats.removeAll();
         }
         assertThat(Sets.difference(fieldNames(expected, ""), fieldNames(actual, "")))
                 .as("missing fields")
