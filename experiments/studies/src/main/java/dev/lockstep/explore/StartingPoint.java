@@ -24,6 +24,7 @@ import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.Optional;
@@ -154,7 +155,7 @@ public final class StartingPoint {
         Scenario defaults = defaults(scenario.protocol());
         Checks checks = Checks.defaults().withoutWatchdog();
         Scenario former = scenario.toBuilder()
-                .workload(OpenLoop.defaults())
+                .workload(Workloads.withFixedStart(OpenLoop.defaults()))
                 .checks(defaults.deployment().hasExecutionOrder() ? checks.withLinearizability() : checks)
                 .build();
         return pins.applyTo(former, scenario);
