@@ -3,7 +3,6 @@ package dev.lockstep.raft.client;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
@@ -15,7 +14,6 @@ import dev.lockstep.raft.RaftPurpose;
 import dev.lockstep.raft.RaftTimer;
 import dev.lockstep.raft.RequestOptions;
 import dev.lockstep.raft.client.PendingOperations.Pending;
-import dev.lockstep.raft.client.RequestChannel.RequestFactory;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +88,7 @@ final class AtMostOnceChannel implements ClientChannel {
 
     @Override
     public void reopen(NodeContext context, String reason) {
-        pending = pending.retainUnsent(operation -> abandon(context, operation, reason));
+        pending = pending.retainUnsent(operation -> operation.abandon(context, reason));
         open(context);
     }
 
@@ -133,7 +131,7 @@ final class AtMostOnceChannel implements ClientChannel {
         Pending operation = pending.of(sequence);
         if (operation != null) {
             pending.remove(operation);
-            abandon(context, operation, "request timed out");
+            operation.abandon(context, "request timed out");
         }
     }
 
@@ -184,7 +182,7 @@ final class AtMostOnceChannel implements ClientChannel {
                 pending.unsent(operation);
             } else {
                 pending.remove(operation);
-                abandon(context, operation, "connection closed");
+                operation.abandon(context, "connection closed");
             }
         }
     }
@@ -212,14 +210,8 @@ final class AtMostOnceChannel implements ClientChannel {
                 avoid(context, target());
             }
             pending.remove(oldest);
-            abandon(context, oldest, "no answer in time");
+            oldest.abandon(context, "no answer in time");
             oldest = pending.oldest();
-        }
-    }
-
-    private static void abandon(NodeContext context, Pending operation, String reason) {
-        if (operation.isInvoked()) {
-            context.emit(new ClientEvent.Abandoned(operation.operationId, reason));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
+import dev.lockstep.raft.RaftMessage;
 import dev.lockstep.raft.client.PendingOperations.Pending;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,17 @@ import org.jspecify.annotations.Nullable;
  * channel for commands and one for reads.
  */
 sealed interface ClientChannel permits RequestChannel, AtMostOnceChannel {
+
+    /** Builds the messages of a channel. */
+    interface RequestFactory {
+
+        /** Returns the handshake that must complete before any operation is sent, or null if none is needed. */
+        @Nullable
+        RaftMessage handshake();
+
+        /** Returns the request message for an operation. */
+        RaftMessage request(Pending operation, long firstUnanswered);
+    }
 
     /** Sets the server to try first. */
     void startWith(int server);

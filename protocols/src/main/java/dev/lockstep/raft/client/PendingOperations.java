@@ -2,6 +2,8 @@ package dev.lockstep.raft.client;
 
 import static dev.lockstep.node.NodeAssertions.check;
 
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.raft.RaftMessage;
 import java.util.function.Consumer;
@@ -217,6 +219,13 @@ final class PendingOperations {
         /** Returns whether the workload invoked this operation, and so is waiting for its outcome. */
         boolean isInvoked() {
             return operationId != INTERNAL_ID;
+        }
+
+        /** Reports that the outcome is unknown, if the workload is waiting for it. */
+        void abandon(NodeContext context, String reason) {
+            if (isInvoked()) {
+                context.emit(new ClientEvent.Abandoned(operationId, reason));
+            }
         }
 
         /** Returns whether this operation has been sent at least once. */

@@ -117,7 +117,7 @@ public final class RaftClient implements Node {
     }
 
     private ClientChannel channel(
-            ClientSetup setup, int home, NodeContext context, RaftTimer timer, RequestChannel.RequestFactory requests) {
+            ClientSetup setup, int home, NodeContext context, RaftTimer timer, ClientChannel.RequestFactory requests) {
         return options.requests().atMostOnce()
                 ? new AtMostOnceChannel(setup, timer, requests)
                 : new RequestChannel(setup, home, Allowance.of(context, setup.cluster()), timer, requests);
@@ -317,7 +317,7 @@ public final class RaftClient implements Node {
     }
 
     /** Builds requests for commands, which go through the log within a session. */
-    private final class Commands implements RequestChannel.RequestFactory {
+    private final class Commands implements ClientChannel.RequestFactory {
 
         @Override
         public @Nullable RaftMessage handshake() {
@@ -332,7 +332,7 @@ public final class RaftClient implements Node {
     }
 
     /** Builds requests for reads, which need neither a session nor the log. */
-    private final class ReadRequests implements RequestChannel.RequestFactory {
+    private final class ReadRequests implements ClientChannel.RequestFactory {
 
         @Override
         public @Nullable RaftMessage handshake() {

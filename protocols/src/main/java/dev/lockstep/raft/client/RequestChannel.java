@@ -7,7 +7,6 @@ import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.RuntimeFeature;
-import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
@@ -100,17 +99,6 @@ final class RequestChannel implements ClientChannel {
         search = new LeaderSearch(setup.servers(), retryNanos);
         searchNanos = options.searchInterval().toNanos();
         giveUpNanos = options.giveUpAfter().toNanos();
-    }
-
-    /** Builds the messages of a channel. */
-    interface RequestFactory {
-
-        /** Returns the handshake that must complete before any operation is sent, or null if none is needed. */
-        @Nullable
-        RaftMessage handshake();
-
-        /** Returns the request message for an operation. */
-        RaftMessage request(Pending operation, long firstUnanswered);
     }
 
     @Override
@@ -240,7 +228,7 @@ final class RequestChannel implements ClientChannel {
         Pending operation = pending.of(sequence);
         if (operation != null) {
             pending.remove(operation);
-            abandon(context, operation, "request timed out");
+            operation.abandon(context, "request timed out");
             sendDeferred(context);
         }
     }
@@ -287,7 +275,7 @@ final class RequestChannel implements ClientChannel {
 
     @Override
     public void reopen(NodeContext context, String reason) {
-        pending = pending.retainUnsent(operation -> abandon(context, operation, reason));
+        pending = pending.retainUnsent(operation -> operation.abandon(context, reason));
         open(context);
     }
 
@@ -329,7 +317,7 @@ final class RequestChannel implements ClientChannel {
         while (giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= giveUpNanos) {
             isSilent |= oldest.isInFlight && lastResponseNanos < oldest.sentNanos;
             pending.remove(oldest);
-            abandon(context, oldest, "no answer in time");
+            oldest.abandon(context, "no answer in time");
             window.suspend();
             oldest = pending.oldest();
         }
@@ -339,12 +327,6 @@ final class RequestChannel implements ClientChannel {
                 && giveUpNanos <= backoff.timeoutNanos()
                 && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context)) {
             leaveSilentTarget(context);
-        }
-    }
-
-    private static void abandon(NodeContext context, Pending operation, String reason) {
-        if (operation.isInvoked()) {
-            context.emit(new ClientEvent.Abandoned(operation.operationId, reason));
         }
     }
 
