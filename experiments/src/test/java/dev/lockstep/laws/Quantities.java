@@ -114,7 +114,8 @@ final class Quantities implements ToDoubleFunction<String> {
         // final reads continue after the duration
         long loadNanos =
                 Longs.min(run.endNanos, stop.toNanos(), scenario.duration().toNanos())
-                        - scenario.workload().start().toNanos();
+                        - scenario.workload().start().toNanos()
+                        - (scenario.workload().awaitsCluster() ? heldNanos() : 0);
         values.put("$loadSeconds", onlyIf(loadNanos > 0, loadNanos / 1e9));
         values.put("$meanInFlight", onlyIf(loadNanos > 0, integrateInFlight() / loadNanos));
         values.put("$fastestMillis", onlyIf(latencyMillis.getCount() > 0, latencyMillis.getMin()));
@@ -125,14 +126,38 @@ final class Quantities implements ToDoubleFunction<String> {
         values.put(
                 "$longestWithoutSuccess",
                 longestGap(run.events(ClientEvent.Succeeded.class), ids::groupOf, ids.groups()));
+        values.put("$longestUnserved", longestGap(successesInTime(), ids::groupOf, ids.groups()));
         values.put(
-                "$longestWithoutSuccessAtAClient",
-                longestGap(
-                        run.events(ClientEvent.Succeeded.class), node -> node - scenario.nodes(), scenario.clients()));
+                "$longestUnservedAtAClient",
+                longestGap(successesInTime(), node -> node - scenario.nodes(), scenario.clients()));
         double reads = applyAsDouble("readAvailability");
         double writes = applyAsDouble("writeAvailability");
         values.put("$worstOfReadsAndWrites", Math.min(reads, writes));
         values.put("$bestOfReadsAndWrites", Math.max(reads, writes));
+    }
+
+    /** Returns the time from a group's first request to its first success or the window, on average over the groups. */
+    private long heldNanos() {
+        WindowResult window = run.result.window();
+        long openingNanos = window == null || window.wholeRun() ? Long.MAX_VALUE : Math.round(window.fromSeconds() * 1e9);
+        Map<Integer, Long> invoked = firstByGroup(ClientEvent.Invoked.class);
+        return firstByGroup(ClientEvent.Succeeded.class).entrySet().stream()
+                        .mapToLong(success ->
+                                Math.max(0, Math.min(success.getValue(), openingNanos) - invoked.get(success.getKey())))
+                        .sum()
+                / ids.groups();
+    }
+
+    private Map<Integer, Long> firstByGroup(Class<? extends ClientEvent> type) {
+        return run.events(type).collect(Collectors.toMap(event -> ids.groupOf(event.node()), Event::nanos, Math::min));
+    }
+
+    private Stream<Event<ClientEvent.Succeeded>> successesInTime() {
+        Map<Long, Long> invoked = run.events(ClientEvent.Invoked.class)
+                .collect(Collectors.toMap(event -> event.content().operationId(), Event::nanos));
+        double deadlineNanos = 1e9 * applyAsDouble("$deadlineSeconds");
+        return run.events(ClientEvent.Succeeded.class)
+                .filter(event -> event.nanos() - invoked.get(event.content().operationId()) <= deadlineNanos);
     }
 
     /** Returns the integral over time of the number of operations in flight that will succeed, and records their latency. */
