@@ -61,9 +61,9 @@ class NeededExcusesTest {
             case LOAD_SHEDDING -> """
                     options.requests.maxUncommitted=1; clients=40; workload.openLoop.rate=300; disk.fsync=50ms
                     checks.watchdog=10s; duration=50s""";
-            // each failed view change doubles the timeout
+            // each failed view change doubles the timeout; the seed was found with this revision
             case BARE_QUORUM -> """
-                    protocol=pbft; nodes=4; clients=12; network={ordering: DATAGRAM, loss: 0.05}; duration=115s
+                    protocol=pbft; nodes=4; clients=12; network={ordering: DATAGRAM, loss: 0.05}; duration=115s; runtimeRevision=6
                     workload={closedLoop: {outstanding: 8, thinkTime: 500ms}}; faults=[crash: {node: 0, at: 10s}]""";
             case BANDWIDTH_LIMIT -> "checks.watchdog=5s; faults=[degrade: {from: [3], at: 3s, bandwidth: 100bps}]";
             case THROTTLED_TRANSFER -> """
@@ -80,7 +80,7 @@ class NeededExcusesTest {
                     workload.openLoop.rate=50; checks.recovery=2s; duration=12s""";
             case SLOW_HOP -> "options.persistence=BLOCKING; disk.fsync=3s; checks.synchronousHop=50ms; duration=40s";
             case OVERLOAD ->
-                "protocol=neglectful; options.givesUp=true; costs.receiveMessage=100ms; workload.openLoop.rate=60";
+                "protocol=neglectful; options.givesUp=true; costs.receiveMessage=100ms; workload.openLoop={start: 1s, rate: 60}";
             // the NIC has no room for the second copy of a request
             case FULL_QUEUE -> """
                     protocol=pbft; nodes=4; network={ordering: DATAGRAM, bandwidth: {rate: 1Gbps, queue: 100kB}}

@@ -54,7 +54,7 @@ class HotGroupsTest {
     @Test
     void routingByClientSpreadsAHotKeyEvenly() {
         long[] invoked = invokedByGroup(
-                "routing: CLIENT\nworkload: {openLoop: {rate: 30, arrivals: CONSTANT, " + HOT_KEY + "}}");
+                "routing: CLIENT\nworkload: {openLoop: {start: 1s, rate: 30, arrivals: CONSTANT, " + HOT_KEY + "}}");
 
         assertThat(invoked).containsExactly(20, 20, 20);
     }
@@ -83,7 +83,7 @@ class HotGroupsTest {
 
     @Test
     void aClosedLoopKeepsItsOperationsInFlightWhenAHotClientRestarts() {
-        String workload = "workload: {closedLoop: {thinkTime: 10ms, " + HOT_KEY + "}}\n";
+        String workload = "workload: {closedLoop: {start: 1s, thinkTime: 10ms, " + HOT_KEY + "}}\n";
 
         long[] healthy = invokedByGroup(workload);
         long[] crashed = invokedByGroup(workload + "faults: [{crash: {node: 9, at: 1100ms, lasts: 100ms}}]");

@@ -97,7 +97,7 @@ class EtcdConnectionsTest {
     }
 
     private static String writes(double rate, String size, int seconds) {
-        return "workload: {openLoop: {rate: " + rate + ", stop: " + seconds
+        return "workload: {openLoop: {start: 1s, rate: " + rate + ", stop: " + seconds
                 + "s, operations: {readShare: 0, valueSize: " + size + "}}}";
     }
 

@@ -80,7 +80,7 @@ class EtcdServerTest {
     @CsvSource({"true, 0, 20", "false, 100, 10000"})
     void incrementalSnapshotsDoNotCostTheSizeOfTheState(boolean incremental, double minMillis, double maxMillis) {
         RunResult result = run(
-                "snapshots: {everyEntries: 20, incremental: " + incremental + "}",
+                "snapshots: {everyEntries: 20, blocking: true, incremental: " + incremental + "}",
                 "preload: {size: 400MB, valueSize: 400kB}",
                 "workload: {openLoop: {rate: 20, operations: {readShare: 0, keys: {count: 10}}}}",
                 "duration: 5s");
@@ -93,7 +93,7 @@ class EtcdServerTest {
         RunResult result = run(
                 "requests: {members: [0]}, replication: {pipelineMessages: 4, maxBatchEntries: 5}",
                 "rtt: 500ms",
-                "workload: {openLoop: {rate: 100, operations: {readShare: 0}}}",
+                "workload: {openLoop: {start: 1s, rate: 100, operations: {readShare: 0}}}",
                 "duration: 5s");
 
         assertThat(result.operations().succeeded()).isBetween(120L, 200L);

@@ -81,8 +81,8 @@ class DefaultWorkloadTest {
                                 .build(),
                         ScenarioTree.ofStored(tree.toJson()).bind(),
                         tree.bind().toBuilder().workload(OpenLoop.defaults()).build()))
-                .extracting(Scenario::workload)
-                .containsOnly(OpenLoop.defaults());
+                .extracting(scenario -> Workloads.withFixedStart(scenario.workload()))
+                .containsOnly(Workloads.withFixedStart(OpenLoop.defaults()));
     }
 
     @Test

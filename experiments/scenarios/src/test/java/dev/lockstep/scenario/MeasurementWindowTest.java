@@ -44,7 +44,7 @@ class MeasurementWindowTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9s, 2910", "0s, 10900"})
+    @CsvSource({"9s, 2910", "0s, 9900"})
     void aPercentileThatFallsOnAnUnansweredRequestIsALowerBound(String pausedAt, double waitedMillis) {
         RunResult result = run("faults=[pause: {node: 0, at: " + pausedAt + "}]");
         RunResult stored = LockstepMapper.json()
@@ -84,7 +84,7 @@ class MeasurementWindowTest {
                 nodes: 1
                 options: {electionTimeoutMin: 4s, electionTimeoutMax: 4100ms}
                 costs: {apply: 1ms}
-                workload: {openLoop: {rate: 700, arrivals: CONSTANT, operations: {readShare: 0}}}
+                workload: {openLoop: {start: 1s, rate: 700, arrivals: CONSTANT, operations: {readShare: 0}}}
                 duration: 16s
                 """), 1);
 

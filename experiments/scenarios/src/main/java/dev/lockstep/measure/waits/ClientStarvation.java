@@ -135,7 +135,7 @@ public final class ClientStarvation {
             keys.unserved(timeNanos, slow, false);
         }
         if (isSuccess) {
-            keys.served(completed, kind);
+            keys.served(timeNanos, completed, kind);
         } else if (completed.startNanos >= promptFromNanos) {
             keys.unserved(timeNanos, completed, true);
         }

@@ -23,12 +23,16 @@ final class KeyStarvation {
     private final Map<OperationKind, KeyStreaks> owed = new EnumMap<>(OperationKind.class);
     private final Map<Streak, Overdue> overdue = new LinkedHashMap<>();
 
+    /** Keys can be compared only from the first success on, and a load may have waited for it. */
+    private long firstSuccessNanos = Long.MAX_VALUE;
+
     KeyStarvation(ProgressLimits limits, StablePeriod period) {
         this.limits = limits;
         this.period = period;
     }
 
-    void served(AwaitedOperation operation, OperationKind kind) {
+    void served(long timeNanos, AwaitedOperation operation, OperationKind kind) {
+        firstSuccessNanos = Math.min(firstSuccessNanos, timeNanos);
         if (ofRun.containsKey(kind)) {
             ofRun.computeIfAbsent(kind, KeyStreaks::new).served(operation);
             owed.computeIfAbsent(kind, KeyStreaks::new).served(operation);
@@ -84,9 +88,10 @@ final class KeyStarvation {
     /** Returns the oldest streak that has not ended and may be a starvation. */
     Optional<Streak> suspicion(long endNanos) {
         boolean isUnconfirmable = !ofRun.isEmpty() && limits.isShortRealRun();
+        long servingNanos = endNanos - (firstSuccessNanos == Long.MAX_VALUE ? 0 : firstSuccessNanos);
         return suspicious(isUnconfirmable ? MIN_OPEN_FAILURES : Wait.MIN_FAILURES)
                 .filter(streak -> streak.nanos()
-                        > Math.min(endNanos / 2, limits.suspicious().toNanos()))
+                        > Math.min(servingNanos / 2, limits.suspicious().toNanos()))
                 .min(Comparator.comparingLong(streak -> streak.firstNanos));
     }
 

@@ -37,7 +37,7 @@ class GroupProgressTest {
         int before = NeglectfulProtocol.REPLICAS_CREATED.get();
 
         RunResult result =
-                run("workload={openLoop: {rate: 120}}", "costs.receiveMessage=100ms", "options.givesUp=true");
+                run("workload={openLoop: {start: 1s, rate: 120}}", "costs.receiveMessage=100ms", "options.givesUp=true");
 
         assertThat(result.undecided()).hasSize(4).allMatch(part -> part.reason().contains("was overloaded"));
         assertThat(NeglectfulProtocol.REPLICAS_CREATED.get() - before).isEqualTo(2 * 12);
@@ -46,7 +46,7 @@ class GroupProgressTest {
     @Test
     void overloadOfOtherGroupsDoesNotExcuseAStarvedOne() {
         RunResult result = run(
-                "workload={openLoop: {rate: 120}}",
+                "workload={openLoop: {start: 1s, rate: 120}}",
                 "overrides=[{nodes: [0, 1, 2], costs: {receiveMessage: 100ms}}]",
                 "options={givesUp: true, victims: ALL, from: 15s}",
                 "duration=30s");

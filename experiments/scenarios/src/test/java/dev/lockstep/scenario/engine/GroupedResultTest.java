@@ -56,7 +56,7 @@ class GroupedResultTest {
     /** The hashes were recorded with one table of pending operations for all groups. They change with the fingerprint. */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"raft, 1184863062", "pbft, 1074658662"})
+    @CsvSource({"raft, -1882847453", "pbft, -580077354"})
     void theMetricsHaveTheirRecordedValues(String protocol, int hash) {
         JsonNode result =
                 sameOnAnyThreads(FAULTY + "duration: 5s\nprotocol: " + protocol, run -> ProgressListener.NONE);
