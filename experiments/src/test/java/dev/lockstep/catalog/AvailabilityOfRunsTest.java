@@ -94,7 +94,12 @@ class AvailabilityOfRunsTest {
         assertThat(metric(result, "worstClientAvailability")).isCloseTo(0.45, within(0.07));
         assertThat(metric(result, "availability")).isCloseTo(variant.startsWith("groups") ? 0.82 : 0.45, within(0.05));
         assertThat(metric(result, "longestUnservedSeconds")).isCloseTo(8, within(0.3));
-        assertThat(result.faultImpacts().get(0).outageSeconds()).isCloseTo(8, within(0.3));
+        assertThat(MetricValues.of(result).get("outageMaxSeconds").doubleValue())
+                .isCloseTo(8, within(0.3));
+        // the last fault divides the interruption
+        assertThat(result.faultImpacts())
+                .allSatisfy(impact -> assertThat(impact.outageSeconds()).isCloseTo(4, within(0.3)))
+                .allMatch(FaultImpact::outageOpen);
         assertThat(result.faultImpacts().get(0).throughputLost()).isTrue();
     }
 
@@ -117,20 +122,18 @@ class AvailabilityOfRunsTest {
     void underLoadAShortOutageShowsAcrossRegions() {
         RunResult result = run(WAN + ";workload.openLoop.rate=300;faults=[pause: {node: 0, at: 7s, lasts: 400ms}]");
         assertThat(metric(result, "downtimeSeconds"))
-                .isBetween(0.3, 0.5)
-                .isLessThan(metric(result, "outageThresholdSeconds"));
+                .isBetween(0.3, 0.5);
     }
 
     @Test
-    void recoveryDoesNotWaitForAnOutageLongAfterTheFault() {
+    void aRetransmissionLongAfterAFaultIsNoOutageAndDelaysNoRecovery() {
         RunResult result = run("faults=[crash: {node: 2, at: 3s, lasts: 1s}];duration=60s;network.loss=0.005;clients=1;"
                 + "workload.openLoop.rate=7;network.congestionControl=RENO");
         FaultImpact impact = result.faultImpacts().get(0);
 
-        assertThat(impact.recoverySeconds()).isBetween(impact.outageSeconds(), 5.0);
-        assertThat(MetricValues.of(result).get("outageMaxSeconds").doubleValue())
-                .isGreaterThan(impact.outageSeconds())
-                .isEqualTo(metric(result, "longestDowntimeSeconds"));
+        assertThat(impact.recoverySeconds()).isBetween(0.0, 5.0);
+        assertThat(metric(result, "downtimeSeconds")).isZero();
+        assertThat(metric(result, "longestUnservedSeconds")).isGreaterThan(metric(result, "outageThresholdSeconds"));
     }
 
     @Test

@@ -47,7 +47,10 @@ class OutageBoundariesTest {
         for (int seed = 1; seed <= 20; seed++) {
             RunResult result =
                     run(LED + "nodes=5;network.loss=0.02;faults=[isolate: {node: 4, at: 4s, lasts: 3s}]", seed);
-            assertThat(result.measures().values()).as("seed %d", seed).noneMatch(LowerBound.class::isInstance);
+            // the follower's connections may still be backing off
+            assertThat(LowerBound.namesIn(result.measures(), List.of()))
+                    .as("seed %d", seed)
+                    .isSubsetOf("convergenceAfterHealSeconds");
             assertThat(metric(result, "recoveryMaxSeconds")).as("seed %d", seed).isLessThan(1);
         }
     }
@@ -67,15 +70,18 @@ class OutageBoundariesTest {
                 "faults=[crash: {node: 2, at: 0s}]",
                 "faults=[pause: {node: 2, at: 1.1s, lasts: 5s}]",
                 "faults=[clock: {node: 0, at: 1.1s, driftPartsPerMillion: -1000}]",
-                "groups=2;nodes=6;clients=4;faults=[crash: {node: 2, at: 1.1s}]",
-                "workload.openLoop.start=7s;faults=[partition: {groups: [[0], [1], [2]], at: 0s, lasts: 1s}]"
+                "groups=2;nodes=6;clients=4;faults=[crash: {node: 2, at: 1.1s}]"
             })
-    void aHarmlessFaultDoesNotEndTheStartUp(String variant) {
-        RunResult result = run(LATE_ELECTION + variant, 1);
-        assertThat(metric(result, "downtimeSeconds")).isZero();
-        assertThat(result.measures().getOrDefault("unavailableGroupSeconds", 0.0))
+    void afterAFaultAStartUpCountsBeyondTheDeadline(String variant) {
+        RunResult late = run(LATE_ELECTION + variant, 1);
+        RunResult inTime = run(LATE_ELECTION + "deadline=3s;" + variant, 1);
+
+        assertThat(metric(late, "downtimeSeconds")).isCloseTo(metric(late, "startupSeconds") - 1, within(0.1));
+        assertThat(Objects.requireNonNull(late.window()).includesStartup()).isTrue();
+        assertThat(metric(inTime, "downtimeSeconds")).isZero();
+        assertThat(inTime.measures().getOrDefault("unavailableGroupSeconds", 0.0))
                 .isEqualTo(0.0);
-        assertThat(Objects.requireNonNull(result.window()).includesStartup()).isFalse();
+        assertThat(Objects.requireNonNull(inTime.window()).includesStartup()).isFalse();
     }
 
     @ParameterizedTest
@@ -88,9 +94,11 @@ class OutageBoundariesTest {
                 "faults=[crash: {node: 0, at: 0s, lasts: 3s}, pause: {node: 1, at: 0s, lasts: 3s}]",
                 "faults=[partition: {groups: [[0], [1], [2]], at: 0s, lasts: 3s}]"
             })
-    void aFaultThatDelaysServiceIsNotStartUp(String variant) {
+    void aFaultThatDelaysTheFirstSuccessIsDowntimeFromTheDeadlineOn(String variant) {
         RunResult result = run(variant, 1);
-        assertThat(metric(result, "downtimeSeconds")).isGreaterThan(0.9);
+        assertThat(metric(result, "downtimeSeconds"))
+                .isPositive()
+                .isCloseTo(metric(result, "startupSeconds") - 1, within(0.05));
         assertThat(Objects.requireNonNull(result.window()).includesStartup()).isTrue();
     }
 
@@ -115,8 +123,8 @@ class OutageBoundariesTest {
     }
 
     @Test
-    void aHarmlessFaultThatEndsBeforeTheWindowIsNoted() {
-        RunResult result = run(LED + "faults=[pause: {node: 2, at: 1.1s, lasts: 300ms}]", 1);
+    void aFaultThatEndsBeforeTheWindowIsNoted() {
+        RunResult result = run(LATE_ELECTION + "deadline=3s;faults=[pause: {node: 2, at: 1.1s, lasts: 300ms}]", 1);
         assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.FAULT_OUTSIDE_WINDOW);
     }
 

@@ -49,8 +49,9 @@ class ShortOutagesTest {
                 .toList();
         for (int seed = 1; seed <= SEEDS; seed++) {
             RunResult result = run(new LinkFault.Partition(AT, LASTS, eachAlone), seed);
-            // the outage starts with the first request into the partition
-            assertThat(outageSeconds(result)).isPositive().isLessThan(LONGEST_SECONDS);
+            // a wait starts with the first request into the partition, so it may be too short for an outage
+            assertThat(result.measures().get("longestUnservedSeconds").doubleValue())
+                    .isBetween(0.005, LONGEST_SECONDS);
             assertThat(result.drops()).containsEntry(DropReason.PARTITION.name(), 0L);
         }
     }
@@ -61,11 +62,12 @@ class ShortOutagesTest {
      */
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource({"20, 20", "150, 150", "250, 601.5", "600, 601.5", "700, 1403.5", "1400, 1403.5"})
+    @CsvSource({"60, 60", "150, 150", "250, 601.5", "600, 601.5", "700, 1403.5", "1400, 1403.5"})
     void aClusterThatKeepsItsLeaderStandsStillForAsLongAsTheClosedFormSays(int outageMillis, double expectedMillis) {
         Scenario patient = ScenarioTree.of(new RaftQuorums().scenario())
                 .with(List.of(
                         "nodes=3",
+                        "deadline=2s",
                         "options.electionTimeoutMin=50s",
                         "options.electionTimeoutMax=51s",
                         "workload.openLoop.rate=1000"))

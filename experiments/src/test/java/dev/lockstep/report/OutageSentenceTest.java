@@ -16,7 +16,7 @@ class OutageSentenceTest {
                 nodes: 3
                 clients: 1
                 workload: {closedLoop: {outstanding: 1, start: 3s}}
-                faults: [degrade: {at: 3100ms, loss: 0.02}]
+                faults: [pause: {node: leader, at: 3100ms, lasts: 200ms, every: 250ms, times: 12}]
                 duration: 6s
                 """), 1);
 
