@@ -72,7 +72,7 @@ class PbftByzantineTest {
                 List.of(
                         "options={batching: {inlineBytes: 0}, log: {checkpointInterval: 4, watermarkDistance: 8}, "
                                 + "viewChangeTimeout: 100ms, statusInterval: 100ms, clients: {retryTimeout: 100ms}}",
-                        "workload={openLoop: {arrivals: CONSTANT, rate: 200, operations: {keys: {count: 1}}}}",
+                        "workload={openLoop: {start: 1s, arrivals: CONSTANT, rate: 200, operations: {keys: {count: 1}}}}",
                         "duration=12s"));
         assertPassed(Runner.run(scenario, 1));
     }

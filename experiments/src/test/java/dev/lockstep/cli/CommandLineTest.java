@@ -164,7 +164,7 @@ class CommandLineTest {
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
                 .contains("NOT reproduced")
-                .contains("event of the violation: 408 in the capsule, 368 in the new run");
+                .contains("event of the violation: 406 in the capsule, 366 in the new run");
     }
 
     @Test

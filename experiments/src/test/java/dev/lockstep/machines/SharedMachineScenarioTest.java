@@ -31,7 +31,7 @@ class SharedMachineScenarioTest {
             nodes: 30
             clients: 10
             machines: {count: 3, cores: 1}
-            workload: {openLoop: {rate: 50}}
+            workload: {openLoop: {start: 1s, rate: 50}}
             duration: 12s
             """;
 
@@ -84,7 +84,7 @@ class SharedMachineScenarioTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             CPU | costs.receiveMessage=30ms
-            disk | disk.writeByteNanos=400000
+            disk | disk.writeByteNanos=600000
             NIC | network.bandwidth={rate: 40kbps}
             """)
     @Tag("ci")

@@ -56,10 +56,10 @@ class MeasuredPartsTest {
 
     @Test
     void replicasThatShareOneCoreUseAllOfItAndNoMore() {
-        double idle = cpuSeconds(Runner.run(busy("duration=1001ms"), 1));
-        assertThat(cpuSeconds(Runner.run(busy(), 1)) - idle).isGreaterThan(1.2);
-        double beforeLoad = cpuSeconds(Runner.run(busy(process(1, "0s"), "duration=1001ms"), 1));
-        assertThat(cpuSeconds(Runner.run(busy(process(1, "0s")), 1)) - beforeLoad)
+        String led = "options.initialState={term: 1, leader: 0}";
+        assertThat(cpuSeconds(Runner.run(busy(led), 1))).isGreaterThan(1.5);
+        double beforeLoad = cpuSeconds(Runner.run(busy(led, process(1, "0s"), "duration=1001ms"), 1));
+        assertThat(cpuSeconds(Runner.run(busy(led, process(1, "0s")), 1)) - beforeLoad)
                 .isBetween(0.9, 1.01);
     }
 

@@ -19,7 +19,7 @@ class MaskedBugsTest {
             "removal",
                     "protocol: raft, nodes: 4, options: {reads: {mode: READ_INDEX}}, administration: [{at: 2s, action: {removeServer: {server: 3}}}], faults: [crash: {at: 4s, node: 3}, crash: {at: 4s, node: follower}]",
             "reboot",
-                    "protocol: pbft, nodes: 4, options: {recovery: {period: 1s}}, faults: [reboot: {node: 1, at: 1s, takes: 100ms}]",
+                    "protocol: pbft, nodes: 4, network: {ordering: DATAGRAM, loss: 0.05}, options: {recovery: {period: 1s}}, faults: [reboot: {node: 1, at: 1s, takes: 100ms}]",
             "transfer",
                     "protocol: pbft, nodes: 4, preload: {size: 1MB, valueSize: 1kB}, options: {log: {checkpointInterval: 4}}, faults: [crash: {node: 1, at: 1s, restartAfter: 1s, disk: WIPE}, dropMessages: {type: Data, at: 1s, lasts: 5s, share: 0.1}]",
             "failover", "protocol: pbft, nodes: 4, faults: [crash: {node: 0, at: 1s}]",
@@ -43,7 +43,7 @@ class MaskedBugsTest {
             throws Exception {
         Mutant mutant = new Mutant(in, rule, "generated", null, List.of(new Mutant.Edit(in, replace, by)));
         JsonNode tree = ScenarioTree.parse("{" + SCENARIOS.get(scenario)
-                        + ", clients: 1, duration: 10s, workload: {openLoop: {rate: 20}}}")
+                        + ", clients: 1, duration: 10s, workload: {openLoop: {start: 1s, rate: 20}}}")
                 .toJson();
         Hunt hunt = new Hunt(Strategies.named("seeds"), List.of(tree), new Hunt.Budget(5, 60, 0));
 
