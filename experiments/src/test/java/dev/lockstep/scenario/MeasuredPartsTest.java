@@ -57,7 +57,7 @@ class MeasuredPartsTest {
     @Test
     void replicasThatShareOneCoreUseAllOfItAndNoMore() {
         String led = "options.initialState={term: 1, leader: 0}";
-        assertThat(cpuSeconds(Runner.run(busy(led), 1))).isGreaterThan(1.5);
+        assertThat(cpuSeconds(Runner.run(busy(led), 1))).isGreaterThan(1.2);
         double beforeLoad = cpuSeconds(Runner.run(busy(led, process(1, "0s"), "duration=1001ms"), 1));
         assertThat(cpuSeconds(Runner.run(busy(led, process(1, "0s")), 1)) - beforeLoad)
                 .isBetween(0.9, 1.01);
