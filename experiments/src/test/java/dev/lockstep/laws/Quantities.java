@@ -139,7 +139,8 @@ final class Quantities implements ToDoubleFunction<String> {
     /** Returns the time from a group's first request to its first success or the window, on average over the groups. */
     private long heldNanos() {
         WindowResult window = run.result.window();
-        long openingNanos = window == null || window.wholeRun() ? Long.MAX_VALUE : Math.round(window.fromSeconds() * 1e9);
+        long openingNanos =
+                window == null || window.wholeRun() ? Long.MAX_VALUE : Math.round(window.fromSeconds() * 1e9);
         Map<Integer, Long> invoked = firstByGroup(ClientEvent.Invoked.class);
         return firstByGroup(ClientEvent.Succeeded.class).entrySet().stream()
                         .mapToLong(success ->

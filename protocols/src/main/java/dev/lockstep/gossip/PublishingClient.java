@@ -105,9 +105,15 @@ public final class PublishingClient implements Node {
         } else if (message instanceof Published published) {
             onPublished(context, from, published.item());
         } else if (message instanceof ConnectionNotice notice) {
-            failover(context).onReconnection(notice);
+            onConnection(context, notice);
+        }
+    }
+
+    private void onConnection(NodeContext context, ConnectionNotice notice) {
+        failover(context).onReconnection(notice);
+        if (!notice.isOpen()) {
             pending.values().stream()
-                    .filter(item -> !notice.isOpen() && item.node == notice.replica())
+                    .filter(item -> item.node == notice.replica())
                     .limit(allowance(context).requests())
                     .toList()
                     .forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));

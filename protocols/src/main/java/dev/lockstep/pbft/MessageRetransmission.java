@@ -92,11 +92,11 @@ final class MessageRetransmission {
         return stalled;
     }
 
-    /** Retransmits what a peer lacks. A restarted peer also gets this replica's status, because its own last messages may be lost. */
+    /**
+     * Retransmits what an authenticated status shows to be missing. A restarted peer also gets this replica's status,
+     * because its own last messages may be lost.
+     */
     void onStatus(NodeContext context, int from, Status message, boolean hasRestarted) {
-        if (!replica.authentication.acceptsDirect(context, from, message)) {
-            return;
-        }
         for (Held held : checkpoints.announced()) {
             if (held.sequence() > message.stableSequence()) {
                 context.send(from, checkpoint(context, held));

@@ -261,16 +261,22 @@ final class PbftNode implements Node {
         }
     }
 
+    private void onStatus(NodeContext context, int from, Status status, boolean hasRestarted) {
+        if (replica.authentication.acceptsDirect(context, from, status)) {
+            retransmission.onStatus(context, from, status, hasRestarted);
+            if (hasRestarted) {
+                relay.onRestarted(context, from);
+            }
+        }
+    }
+
     private void onTransferMessage(NodeContext context, int from, TransferMessage received) {
         TransferMessage message = received instanceof Restarted restarted ? restarted.status() : received;
         if (replica.reportsPromises && message instanceof Status report && report.replica() == from) {
             context = new StatusAudit(context, replica, report);
         }
         if (message instanceof Status status) {
-            retransmission.onStatus(context, from, status, received instanceof Restarted);
-            if (received instanceof Restarted) {
-                relay.onRestarted(context, from);
-            }
+            onStatus(context, from, status, received instanceof Restarted);
         } else if (message instanceof FetchBatch fetch) {
             assembly.onFetch(context, from, fetch);
         } else if (message instanceof BatchData data) {

@@ -94,6 +94,16 @@ class MessageRetransmissionTest {
     }
 
     @Test
+    void aRestartInTheNameOfAnotherReplicaIsIgnored() {
+        backup.receive(backup.client(), backup.put(1, new Value("large", 1000)));
+        backup.context().clearEffects();
+
+        backup.receive(0, new Restarted(status(0)));
+
+        assertThat(backup.context().sent()).isEmpty();
+    }
+
+    @Test
     void aRestartedBackupFetchesTheLargeRequestsThatItMissedAtOnce() {
         ReplicaUnderTest replica =
                 new ReplicaUnderTest(1, 4, ReplicaUnderTest.OPTIONS.withPersistence(Persistence.BLOCKING));

@@ -138,7 +138,7 @@ public final class Failover {
 
     /** Moves to the home, to the client's region or to any usable server, if that is better than the one in use. */
     public void returnHome() {
-        int best = nearest(home);
+        int best = isUsable(home) ? home : nearest(home);
         if (best != NONE && (best == home || !isUsable(server) || (isLocal.test(best) && !isLocal.test(server)))) {
             server = best;
         }

@@ -74,14 +74,14 @@ final class AdminClient {
             return;
         }
         if (action.isForLeader()) {
-            routing.onOrderRefused(services, action.target, refusal.leader());
+            routing.onRefusal(action.target, refusal.leader());
         }
         retry(action, Client.BACKOFF, refusal.reason());
     }
 
     private void onTimeout(Pending action) {
         if (action.isForLeader()) {
-            routing.onOrderTimeout(services, action.target);
+            routing.onTimeout(action.target);
         }
         retry(action, Duration.ZERO, "no answer in time");
     }
@@ -96,9 +96,8 @@ final class AdminClient {
 
     private void send(Pending action) {
         action.attempts++;
-        action.target = action.isForLeader()
-                ? routing.leaderForOrders()
-                : action.order.action().server();
+        action.target =
+                action.isForLeader() ? routing.leader() : action.order.action().server();
         services.send(action.target, action.order);
         action.alarm.set(timeout, () -> onTimeout(action));
     }

@@ -39,8 +39,7 @@ final class Client implements Guest {
         this.services = services;
         this.policy = policy;
         this.routing = routing;
-        adminClient = new AdminClient(services, policy.clientTimeout(), routing);
-        routing.start(services);
+        adminClient = new AdminClient(services, policy.clientTimeout(), routing.forOrders());
     }
 
     @Override
@@ -96,7 +95,7 @@ final class Client implements Guest {
         }
         refused.alarm.cancel();
         refused.isInFlight = false;
-        boolean isHint = routing.onRefusal(services, from, refusal.leader());
+        boolean isHint = routing.onRefusal(from, refusal.leader());
         // two servers that name each other must not cause retries without a delay
         boolean isFirstHint = isHint && !refused.followsHint;
         refused.followsHint = isFirstHint;
@@ -122,7 +121,7 @@ final class Client implements Guest {
     }
 
     private void onTimeout(Pending operation) {
-        if (routing.onTimeout(services, operation.target)) {
+        if (routing.onTimeout(operation.target)) {
             adminClient.onLost(operation.target);
         }
         retryOrAbandon(operation, "no answer in time");

@@ -1,6 +1,5 @@
 package dev.lockstep.replication;
 
-import dev.lockstep.hosting.Services;
 import dev.lockstep.protocol.Failover;
 
 /** The routing before revision 7. It remembers no failure, and administrative actions look for the leader separately. */
@@ -8,11 +7,15 @@ final class LegacyRouting implements Routing {
 
     private final int servers;
     private final int home;
-    private int leader;
-    private int leaderForOrders;
 
-    LegacyRouting(int servers, int client) {
+    /** Whether a failure moves on even if it concerns a server that has already been left. */
+    private final boolean isForOrders;
+
+    private int leader;
+
+    LegacyRouting(int servers, int client, boolean isForOrders) {
         this.servers = servers;
+        this.isForOrders = isForOrders;
         home = client % servers;
         leader = home;
     }
@@ -23,8 +26,8 @@ final class LegacyRouting implements Routing {
     }
 
     @Override
-    public int leaderForOrders() {
-        return leaderForOrders;
+    public Routing forOrders() {
+        return new LegacyRouting(servers, 0, true);
     }
 
     @Override
@@ -33,30 +36,21 @@ final class LegacyRouting implements Routing {
     }
 
     @Override
-    public boolean onRefusal(Services services, int from, int hint) {
-        boolean isHint = hint >= 0 && hint != from;
+    public boolean onRefusal(int from, int hint) {
+        int refusing = isForOrders ? leader : from;
+        boolean isHint = hint >= 0 && hint != refusing;
         if (isHint) {
             leader = hint;
         } else {
-            leave(from);
+            leave(refusing);
         }
         return isHint;
     }
 
     @Override
-    public void onOrderRefused(Services services, int from, int hint) {
-        leaderForOrders = hint >= 0 && hint != leaderForOrders ? hint : (leaderForOrders + 1) % servers;
-    }
-
-    @Override
-    public boolean onTimeout(Services services, int server) {
+    public boolean onTimeout(int server) {
         leave(server);
         return false;
-    }
-
-    @Override
-    public void onOrderTimeout(Services services, int server) {
-        leaderForOrders = (server + 1) % servers;
     }
 
     @Override
@@ -65,7 +59,7 @@ final class LegacyRouting implements Routing {
     }
 
     private void leave(int server) {
-        if (leader == server) {
+        if (isForOrders || leader == server) {
             leader = (server + 1) % servers;
         }
     }

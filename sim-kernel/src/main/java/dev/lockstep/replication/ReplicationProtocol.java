@@ -132,11 +132,14 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
     public Node client(O options, Cluster cluster, NodeContext context) {
         Client.Policy policy = new Client.Policy(
                 clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options), maxOutstanding(options));
-        Routing routing = RuntimeFeature.SHARED_FAILOVER.isIn(context)
-                ? new SharedRouting(
-                        Failover.of(cluster, context.id(), context.id() % cluster.replicas()), electionTimeout(options))
-                : new LegacyRouting(cluster.replicas(), context.id());
-        return Hosting.node(services -> new Client(services, policy, routing));
+        int id = context.id();
+        if (!RuntimeFeature.SHARED_FAILOVER.isIn(context)) {
+            return Hosting.node(
+                    services -> new Client(services, policy, new LegacyRouting(cluster.replicas(), id, false)));
+        }
+        Failover failover = Failover.of(cluster, id, id % cluster.replicas());
+        return Hosting.node(services ->
+                new Client(services, policy, new SharedRouting(services, failover, electionTimeout(options))));
     }
 
     @Override

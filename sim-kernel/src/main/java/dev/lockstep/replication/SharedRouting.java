@@ -11,30 +11,23 @@ final class SharedRouting implements Routing {
     /** The election timeouts that a failover may take: one to detect the failure, and a few elections. */
     private static final int TIMEOUTS_PER_FAILOVER = 4;
 
+    private final Services services;
     private final Failover failover;
     private final Duration electionTimeout;
 
     /** When a server last became suspected. */
     private long suspectedNanos;
 
-    SharedRouting(Failover failover, Duration electionTimeout) {
+    SharedRouting(Services services, Failover failover, Duration electionTimeout) {
+        this.services = services;
         this.failover = failover;
         this.electionTimeout = electionTimeout;
-    }
-
-    @Override
-    public void start(Services services) {
         services.emit(new ConnectionNotice.Subscribed());
     }
 
     @Override
     public int leader() {
         return failover.server();
-    }
-
-    @Override
-    public int leaderForOrders() {
-        return leader();
     }
 
     @Override
@@ -55,7 +48,8 @@ final class SharedRouting implements Routing {
      * that time.
      */
     @Override
-    public boolean onRefusal(Services services, int from, int hint) {
+    public boolean onRefusal(int from, int hint) {
+        onResponse(from);
         boolean isCredible = hint >= 0
                 && hint != from
                 && !failover.isClosed(hint)
@@ -69,24 +63,13 @@ final class SharedRouting implements Routing {
     }
 
     @Override
-    public void onOrderRefused(Services services, int from, int hint) {
-        onResponse(from);
-        onRefusal(services, from, hint);
-    }
-
-    @Override
-    public boolean onTimeout(Services services, int server) {
+    public boolean onTimeout(int server) {
         boolean isNew = failover.isUsable(server);
         suspectedNanos = isNew ? services.nanoTime() : suspectedNanos;
         // Without a back-off, because no other server can replace a leader that is only slow.
         failover.onTimeout(server, 0, services::emit);
         failover.leave(server);
         return isNew;
-    }
-
-    @Override
-    public void onOrderTimeout(Services services, int server) {
-        onTimeout(services, server);
     }
 
     @Override

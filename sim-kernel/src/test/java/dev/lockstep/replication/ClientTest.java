@@ -30,7 +30,7 @@ class ClientTest {
     private final Node client = Hosting.node(services -> new Client(
             services,
             new Client.Policy(SECOND, false, false, 10),
-            new SharedRouting(Failover.of(new Cluster(3, 1), 3, 0), SECOND)));
+            new SharedRouting(services, Failover.of(new Cluster(3, 1), 3, 0), SECOND)));
 
     @BeforeEach
     void start() {

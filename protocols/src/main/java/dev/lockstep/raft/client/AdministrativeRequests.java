@@ -21,16 +21,20 @@ import org.jspecify.annotations.Nullable;
  * The client side of administrative requests. Each action is sent and retried independently: actions are rare, and a
  * second action must be able to learn that it was rejected because of the first.
  *
- * <p>The leader replies when it starts an action, and again when the action ends. In between, the client polls it once
- * per retry timeout. If the leader is silent for a retry timeout, or not usable by the client's {@link Failover}, the
- * client starts a {@link LeaderSearch}. Actions need no session, because each names a target state and is therefore idempotent. Actions that are pending when the
- * client crashes are lost, and never complete in its history.
+ * <p>The leader replies when it starts an action, and again when the action ends. In between, the client polls it. If
+ * the leader is silent for a retry timeout, or not usable by the client's {@link Failover}, the client starts a
+ * {@link LeaderSearch}. Actions need no session, because each names a target state and is therefore idempotent.
+ * Actions that are pending when the client crashes are lost, and never complete in its history.
  */
 final class AdministrativeRequests {
 
     private final ClientSetup setup;
     private final Failover failover;
     private final long retryNanos;
+
+    /** The wait before a poll, and then for its reply. Since revision 7, both together take one retry timeout. */
+    private final long pollNanos;
+
     private final long searchNanos;
     private final long giveUpNanos;
     private final List<PendingAction> pendingActions = new ArrayList<>();
@@ -40,6 +44,7 @@ final class AdministrativeRequests {
         this.setup = setup;
         failover = setup.failover();
         retryNanos = options.retryTimeout().toNanos();
+        pollNanos = setup.isLegacy() ? retryNanos : (retryNanos + 1) / 2;
         searchNanos = options.searchInterval().toNanos();
         giveUpNanos = options.giveUpAfter().toNanos();
     }
@@ -74,7 +79,7 @@ final class AdministrativeRequests {
             pending.target = from;
             pending.lastProgressNanos = context.monotonicNanos();
             pending.isInProgress = true;
-            pending.deadlineNanos = pending.lastProgressNanos + retryNanos;
+            pending.deadlineNanos = pending.lastProgressNanos + pollNanos;
             pending.trustsTarget = true;
             pending.search.found();
             if (!setup.options().requests().forwarding() && !failover.isUsable(failover.server())) {
@@ -134,7 +139,7 @@ final class AdministrativeRequests {
         }
         if (pending.isInProgress) {
             pending.isInProgress = false;
-            send(context, pending, pending.target, retryNanos);
+            send(context, pending, pending.target, pollNanos);
         } else {
             if (pending.trustsTarget) {
                 setup.onSilent(pending.target);

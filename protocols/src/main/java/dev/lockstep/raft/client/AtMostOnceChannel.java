@@ -15,32 +15,20 @@ import dev.lockstep.raft.RaftTimer;
 import dev.lockstep.raft.RequestOptions;
 import dev.lockstep.raft.client.PendingOperations.Pending;
 import java.util.function.IntSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The channel of an attached client that never resends a request because it is slow
  * ({@link RequestOptions#atMostOnce}).
  *
  * <p>The client leaves a member when its connection closes, when it rejects a request unprocessed, or when it is
- * silent for the whole lifetime of an operation. It returns to its home member once that passes a readiness check.
+ * silent for the whole lifetime of an operation. It avoids such a member until no other is left, and returns to
+ * its home member once that passes a readiness check.
  */
-final class AtMostOnceChannel implements ClientChannel {
+final class AtMostOnceChannel extends ClientChannel {
 
-    private final RaftOptions options;
-    private final RequestFactory requests;
-    private final RaftTimer timer;
-    private final int servers;
     private final int home;
-    private final long retryNanos;
     private final long lifetimeNanos;
 
-    /** A server that rejected a request or was silent is suspected, until no other is left. */
-    private final Failover failover;
-
-    private final HandshakeBackoff handshakes;
-    private final boolean isLegacy;
-
-    private PendingOperations pending = new PendingOperations();
     private int handshakeTarget;
     private boolean isOpening;
 
@@ -49,19 +37,11 @@ final class AtMostOnceChannel implements ClientChannel {
 
     private long nextAttemptNanos;
     private long nextCheckNanos;
-    private long lastResponseNanos;
-    private boolean timerSet;
 
     AtMostOnceChannel(ClientSetup setup, RaftTimer timer, RequestFactory requests) {
-        options = setup.options();
-        this.requests = requests;
-        this.timer = timer;
-        servers = setup.servers();
-        failover = setup.failover();
+        super(setup, timer, requests);
+        RaftOptions options = setup.options();
         home = failover.home();
-        handshakes = new HandshakeBackoff(setup);
-        isLegacy = setup.isLegacy();
-        retryNanos = options.retryTimeout().toNanos();
         // The margin lets a member that is up report its own timeout first.
         long limitNanos = options.requests().timeout().toNanos() + retryNanos;
         long giveUpNanos = options.giveUpAfter().toNanos();
@@ -69,17 +49,17 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public void startWith(int server) {
+    void startWith(int server) {
         handshakeTarget = server;
     }
 
     @Override
-    public int target() {
+    int target() {
         return failover.server();
     }
 
     @Override
-    public void open(NodeContext context) {
+    void open(NodeContext context) {
         isOpening = true;
         handshakes.begin(context);
         sendHandshake(context);
@@ -87,15 +67,9 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public void reopen(NodeContext context, String reason) {
-        pending = pending.retainUnsent(operation -> operation.abandon(context, reason));
-        open(context);
-    }
-
-    @Override
-    public void add(NodeContext context, Invoke invoke) {
+    void add(NodeContext context, Invoke invoke) {
         send(context, pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos()));
-        if (isOpening && pending.size() == 1 && !isLegacy) {
+        if (isOpening && pending.size() == 1 && !setup.isLegacy()) {
             handshakeTarget = target();
             nextAttemptNanos = handshakes.earliestRepeatNanos();
             setTimer(context);
@@ -105,38 +79,19 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public boolean isIdle() {
-        return pending.isEmpty();
-    }
-
-    @Override
-    public @Nullable Pending pendingOperation(long sequence) {
-        return pending.of(sequence);
-    }
-
-    @Override
-    public void recordResponse(NodeContext context, int from) {
+    void recordResponse(NodeContext context, int from) {
         if (from == target()) {
             lastResponseNanos = context.monotonicNanos();
         }
     }
 
     @Override
-    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
+    void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
         pending.remove(operation);
     }
 
     @Override
-    public void onTimedOut(NodeContext context, long sequence) {
-        Pending operation = pending.of(sequence);
-        if (operation != null) {
-            pending.remove(operation);
-            operation.abandon(context, "request timed out");
-        }
-    }
-
-    @Override
-    public void onServerFound(NodeContext context, int server) {
+    void onServerFound(NodeContext context, int server) {
         if (isOpening) {
             isOpening = false;
             sendDeferred(context);
@@ -149,7 +104,7 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public void onNotServing(NodeContext context, int from, long sequence) {
+    void onNotServing(NodeContext context, int from, long sequence) {
         Pending operation = pending.of(sequence);
         if (operation != null && operation.server == from) {
             avoid(context, from);
@@ -159,7 +114,7 @@ final class AtMostOnceChannel implements ClientChannel {
     }
 
     @Override
-    public void onConnection(NodeContext context, ConnectionNotice notice) {
+    void onConnection(NodeContext context, ConnectionNotice notice) {
         int server = notice.replica();
         failover.onNotice(notice);
         if (!notice.isOpen()) {
@@ -181,14 +136,13 @@ final class AtMostOnceChannel implements ClientChannel {
             if (operation.operation.isReadOnly()) {
                 pending.unsent(operation);
             } else {
-                pending.remove(operation);
-                operation.abandon(context, "connection closed");
+                abandon(context, operation, "connection closed");
             }
         }
     }
 
     @Override
-    public void onTimeout(NodeContext context) {
+    void onTimeout(NodeContext context) {
         timerSet = false;
         abandonOverdue(context);
         if (context.monotonicNanos() >= nextAttemptNanos) {
@@ -209,8 +163,7 @@ final class AtMostOnceChannel implements ClientChannel {
             if (oldest.server == target() && lastResponseNanos < oldest.sentNanos) {
                 avoid(context, target());
             }
-            pending.remove(oldest);
-            oldest.abandon(context, "no answer in time");
+            abandon(context, oldest, "no answer in time");
             oldest = pending.oldest();
         }
     }
@@ -225,8 +178,8 @@ final class AtMostOnceChannel implements ClientChannel {
 
     /** Chooses a usable server at random, so that the clients of a lost member spread over the others. */
     private void chooseTarget(NodeContext context) {
-        IntSupplier random = () -> (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, servers);
-        int server = failover.nearest(isLegacy ? random.getAsInt() : failover.sample(random));
+        IntSupplier random = () -> (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, setup.servers());
+        int server = failover.nearest(setup.isLegacy() ? random.getAsInt() : failover.sample(random));
         isDisconnected = server == Failover.NONE;
         if (isDisconnected) {
             nextAttemptNanos = context.monotonicNanos() + retryNanos;
@@ -242,8 +195,8 @@ final class AtMostOnceChannel implements ClientChannel {
             context.send(handshakeTarget, handshake);
         }
         do {
-            handshakeTarget = (handshakeTarget + 1) % servers;
-        } while (!options.isEndpoint(handshakeTarget));
+            handshakeTarget = (handshakeTarget + 1) % setup.servers();
+        } while (!setup.options().isEndpoint(handshakeTarget));
         nextAttemptNanos = handshakes.onSent(context, pending.isEmpty());
     }
 
@@ -279,9 +232,6 @@ final class AtMostOnceChannel implements ClientChannel {
         if (isOpening || isDisconnected) {
             deadline = Math.min(deadline, nextAttemptNanos);
         }
-        if (deadline < Long.MAX_VALUE) {
-            timerSet = true;
-            context.setTimer(timer, Math.max(0, deadline - context.monotonicNanos()));
-        }
+        setTimerAt(context, deadline);
     }
 }

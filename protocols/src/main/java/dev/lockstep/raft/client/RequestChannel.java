@@ -34,27 +34,20 @@ import org.jspecify.annotations.Nullable;
  * <p>The channels of a client share a {@link Failover}. A channel does not wait for a server that has exited or that
  * another has found silent, and it moves to the server that another has found.
  */
-final class RequestChannel implements ClientChannel {
+final class RequestChannel extends ClientChannel {
 
-    private final RequestFactory requests;
-    private final RaftTimer timer;
     private final LeaderSearch search;
     private final int home;
-    private final ClientSetup setup;
-    private final Failover failover;
 
     /** Whether this channel goes to the same server as the commands, unlike follower reads. */
     private final boolean sharesServer;
 
-    private final HandshakeBackoff handshakes;
     private final Backoff backoff;
     private final Allowance allowance;
     private final RequestWindow window;
-    private final long retryNanos;
     private final long searchNanos;
     private final long giveUpNanos;
 
-    private PendingOperations pending = new PendingOperations();
     private int target;
 
     /** The server of the {@link #failover} when this channel last read or set it. */
@@ -72,28 +65,21 @@ final class RequestChannel implements ClientChannel {
 
     private boolean searching;
     private long searchDeadlineNanos;
-    private long lastResponseNanos;
 
     /** After a retry, when the target will have been silent for too long. */
     private long silenceDeadlineNanos = Long.MAX_VALUE;
 
     private long triedHomeNanos;
-    private boolean timerSet;
 
     /** Creates a channel to server {@code home}, or to the leader if that is {@link RaftMessage#NOBODY}. */
     RequestChannel(ClientSetup setup, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
+        super(setup, timer, requests);
         RaftOptions options = setup.options();
-        this.setup = setup;
-        this.requests = requests;
-        this.timer = timer;
         this.home = home;
         this.allowance = allowance;
-        failover = setup.failover();
         sharesServer = home == NOBODY || options.requests().forwarding();
         sharedServer = failover.server();
-        handshakes = new HandshakeBackoff(setup);
         backoff = new Backoff(options);
-        retryNanos = options.retryTimeout().toNanos();
         window = new RequestWindow(
                 allowance, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
         search = new LeaderSearch(setup.servers(), retryNanos);
@@ -102,18 +88,18 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void startWith(int server) {
+    void startWith(int server) {
         target = server;
         sharedServer = failover.server();
     }
 
     @Override
-    public int target() {
+    int target() {
         return target;
     }
 
     @Override
-    public void open(NodeContext context) {
+    void open(NodeContext context) {
         searching = true;
         handshakes.begin(context);
         search.begin(context, target);
@@ -121,7 +107,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void add(NodeContext context, Invoke invoke) {
+    void add(NodeContext context, Invoke invoke) {
         pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos());
         allowance.recordRequest(invoke.operation().sizeBytes());
         if (pending.size() == 1 && !setup.isLegacy()) {
@@ -149,7 +135,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void followFailover(NodeContext context) {
+    void followFailover(NodeContext context) {
         if (sharesServer && sharedServer != failover.server()) {
             sharedServer = failover.server();
             if (requests.handshake() != null) {
@@ -169,7 +155,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void onConnection(NodeContext context, ConnectionNotice notice) {
+    void onConnection(NodeContext context, ConnectionNotice notice) {
         failover.onNotice(notice);
         if (!notice.isOpen() && notice.replica() == loadedServer) {
             loadedServer = NOBODY;
@@ -177,17 +163,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public boolean isIdle() {
-        return pending.isEmpty();
-    }
-
-    @Override
-    public @Nullable Pending pendingOperation(long sequence) {
-        return pending.of(sequence);
-    }
-
-    @Override
-    public void recordResponse(NodeContext context, int from) {
+    void recordResponse(NodeContext context, int from) {
         failover.onResponse(from);
         if (from == target) {
             lastResponseNanos = context.monotonicNanos();
@@ -196,7 +172,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
+    void onCompleted(NodeContext context, int from, Pending operation, Outcome outcome) {
         lastCompletionNanos = context.monotonicNanos();
         allowance.recordResponse(outcome.sizeBytes());
         if (operation.isInFlight) {
@@ -217,25 +193,21 @@ final class RequestChannel implements ClientChannel {
      * under steady load is always about to be abandoned, so a late response must end the search too.
      */
     @Override
-    public void onLateResponse(NodeContext context, int from) {
+    void onLateResponse(NodeContext context, int from) {
         if (searching && giveUpNanos > 0 && !pending.isEmpty()) {
             onServerFound(context, from);
         }
     }
 
     @Override
-    public void onTimedOut(NodeContext context, long sequence) {
-        Pending operation = pending.of(sequence);
-        if (operation != null) {
-            pending.remove(operation);
-            operation.abandon(context, "request timed out");
-            sendDeferred(context);
-        }
+    void onTimedOut(NodeContext context, long sequence) {
+        super.onTimedOut(context, sequence);
+        sendDeferred(context);
     }
 
     /** Ends the search at a server that has responded, and sends the deferred operations there. */
     @Override
-    public void onServerFound(NodeContext context, int server) {
+    void onServerFound(NodeContext context, int server) {
         search.found();
         if (searching) {
             searching = false;
@@ -252,7 +224,7 @@ final class RequestChannel implements ClientChannel {
 
     /** Handles a rejection: follows the leader hint, or starts a search if there is no usable hint (§8). */
     @Override
-    public void onRejected(NodeContext context, int from, long term, int leaderHint) {
+    void onRejected(NodeContext context, int from, long term, int leaderHint) {
         loadedServer = from == loadedServer ? NOBODY : loadedServer;
         search.rejectedBy(from);
         if (from != target && !searching) {
@@ -273,15 +245,9 @@ final class RequestChannel implements ClientChannel {
         }
     }
 
-    @Override
-    public void reopen(NodeContext context, String reason) {
-        pending = pending.retainUnsent(operation -> operation.abandon(context, reason));
-        open(context);
-    }
-
     /** Abandons expired operations, then continues the search or retries overdue operations. */
     @Override
-    public void onTimeout(NodeContext context) {
+    void onTimeout(NodeContext context) {
         timerSet = false;
         abandonOverdue(context);
         if (searching) {
@@ -298,7 +264,7 @@ final class RequestChannel implements ClientChannel {
     }
 
     @Override
-    public void checkState() {
+    void checkState() {
         Pending first = pending.oldest();
         check(timerSet || (first == null && !searching), "a timer runs while an operation or a search is pending");
         check(
@@ -316,8 +282,7 @@ final class RequestChannel implements ClientChannel {
         boolean isSilent = false;
         while (giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= giveUpNanos) {
             isSilent |= oldest.isInFlight && lastResponseNanos < oldest.sentNanos;
-            pending.remove(oldest);
-            oldest.abandon(context, "no answer in time");
+            abandon(context, oldest, "no answer in time");
             window.suspend();
             oldest = pending.oldest();
         }
@@ -489,9 +454,6 @@ final class RequestChannel implements ClientChannel {
         if (giveUpNanos > 0 && oldest != null) {
             deadline = Math.min(deadline, oldest.invokedNanos + giveUpNanos);
         }
-        if (deadline < Long.MAX_VALUE) {
-            timerSet = true;
-            context.setTimer(timer, Math.max(0, deadline - context.monotonicNanos()));
-        }
+        setTimerAt(context, deadline);
     }
 }

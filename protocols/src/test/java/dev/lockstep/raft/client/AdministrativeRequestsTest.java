@@ -148,6 +148,7 @@ class AdministrativeRequestsTest {
         expire();
 
         assertThat(askedOf(1)).hasSize(1);
+        assertThat(context.monotonicNanos()).as("one retry timeout").isEqualTo(100_000_000);
     }
 
     @Test

@@ -84,13 +84,13 @@ final class ConnectionNotifier implements PartitionedObserver {
             group.paused.set(replica, event instanceof NodeLifecycle.Paused);
         } else if (event instanceof NodeLifecycle.Crashed && !group.down.get(replica)) {
             group.down.set(replica);
-            group.exited.set(replica, group.exiting.get(replica));
+            group.exited.set(replica, isLegacy || group.exiting.get(replica));
             group.exiting.clear(replica);
             group.paused.clear(replica);
             forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica));
         } else if (event instanceof NodeLifecycle.Started && group.down.get(replica)) {
             group.down.clear(replica);
-            boolean resets = !isLegacy && !group.exited.get(replica);
+            boolean resets = !group.exited.get(replica);
             forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica, !resets));
         }
     }
@@ -124,7 +124,7 @@ final class ConnectionNotifier implements PartitionedObserver {
         final BitSet paused = new BitSet(0);
         final BitSet exiting = new BitSet(0);
 
-        /** The replicas that last went down by an exit, and not by a crash. */
+        /** The replicas that last went down by an exit. Before revision 7, a crash counts as one. */
         final BitSet exited = new BitSet(0);
     }
 
@@ -144,7 +144,7 @@ final class ConnectionNotifier implements PartitionedObserver {
 
         /** Sends the current state of a replica, unless it has crashed. */
         void report(long nowNanos, int replica) {
-            if (!group.down.get(replica) || group.exited.get(replica) || isLegacy) {
+            if (!group.down.get(replica) || group.exited.get(replica)) {
                 report(nowNanos, replica, !group.down.get(replica));
             }
         }
@@ -152,7 +152,7 @@ final class ConnectionNotifier implements PartitionedObserver {
         void report(long nowNanos, int replica, boolean isOpen) {
             ConnectionNotice notice = new ConnectionNotice(replica, isOpen);
             if (isLegacy) {
-                // Before revision 7, a crash is reported too, without delay and across partitions.
+                // Before revision 7, a notice has no delay, and crosses partitions.
                 schedule(nowNanos, 0, isOpen ? "opens" : "closes", at -> at.input(node, notice));
                 return;
             }
