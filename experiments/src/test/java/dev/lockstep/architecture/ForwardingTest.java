@@ -85,7 +85,7 @@ class ForwardingTest {
             new Exemption(
                     "ByzantineClients.1.unanswered .*", "calls resolve(), to learn whether the write was invoked"),
             new Exemption(
-                    "(Damaged|.*ToSecond).contentHash changes the result|Damaged.kindName .*|.*Quiesce.(contentHash|kindName) .*",
+                    "(Damaged|.*ToSecond).contentHash changes the result|(Damaged|.*Restarted).kindName .*|.*Quiesce.(contentHash|kindName) .*",
                     "must be distinguishable from the original"),
             new Exemption(
                     "TwinStorage.(put|remove|append|read|truncate|discardBefore|\\w+Position|sync|force|writeCache) .*",

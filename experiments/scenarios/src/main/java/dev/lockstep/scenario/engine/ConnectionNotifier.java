@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class ConnectionNotifier implements PartitionedObserver {
 
     private final GroupIds ids;
     private final ModeledNetwork network;
-    private final NodeInterceptors interceptors;
+    private final IntPredicate isStalled;
     private final boolean isLegacy;
     private final List<Group> groups;
 
@@ -44,7 +45,7 @@ final class ConnectionNotifier implements PartitionedObserver {
     ConnectionNotifier(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors, int revision) {
         this.ids = ids;
         this.network = network;
-        this.interceptors = interceptors;
+        this.isStalled = interceptors::isStalled;
         this.isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(revision);
         this.groups = Stream.generate(Group::new).limit(ids.groups()).toList();
         this.subscribers = new Subscriber[ids.all().size()];
@@ -177,7 +178,7 @@ final class ConnectionNotifier implements PartitionedObserver {
             if (!notice.isOpen()) {
                 return network.expectedDelayNanos(peer, node);
             }
-            return group.paused.get(notice.replica()) || interceptors.isStalled(peer)
+            return group.paused.get(notice.replica()) || isStalled.test(peer)
                     ? Double.POSITIVE_INFINITY
                     : network.expectedDelayNanos(node, peer) + network.expectedDelayNanos(peer, node);
         }
@@ -193,18 +194,18 @@ final class ConnectionNotifier implements PartitionedObserver {
             }
         }
 
-        private void schedule(long nowNanos, long delayNanos, String verb, HostAction action) {
+        private void schedule(long nowNanos, long delayNanos, String verb, Consumer<Host> action) {
             if (delayNanos < Long.MAX_VALUE - nowNanos) {
                 host.schedule(nowNanos + delayNanos, new Step(node, verb, action));
             }
         }
     }
 
-    private record Step(int client, String verb, HostAction action) implements HostAction {
+    private record Step(int client, String verb, Consumer<Host> action) implements HostAction {
 
         @Override
         public void run(Host host) {
-            action.run(host);
+            action.accept(host);
         }
 
         @Override

@@ -36,8 +36,8 @@ class GroupProgressTest {
     void overloadedGroupsShareOneRepetitionOfTheRun() {
         int before = NeglectfulProtocol.REPLICAS_CREATED.get();
 
-        RunResult result =
-                run("workload={openLoop: {start: 1s, rate: 120}}", "costs.receiveMessage=100ms", "options.givesUp=true");
+        RunResult result = run(
+                "workload={openLoop: {start: 1s, rate: 120}}", "costs.receiveMessage=100ms", "options.givesUp=true");
 
         assertThat(result.undecided()).hasSize(4).allMatch(part -> part.reason().contains("was overloaded"));
         assertThat(NeglectfulProtocol.REPLICAS_CREATED.get() - before).isEqualTo(2 * 12);
