@@ -93,7 +93,9 @@ final class AdministrativeRequests {
 
     /** Stops waiting for a server that has exited, or that an operation has found silent. */
     void followFailover(NodeContext context) {
-        for (PendingAction pending : pendingActions) {
+        // runs after every callback, so it allocates no iterator
+        for (int i = 0; i < pendingActions.size(); i++) {
+            PendingAction pending = pendingActions.get(i);
             if (pending.trustsTarget && !failover.isUsable(pending.target)) {
                 probeNext(context, pending);
                 setTimer(context);
