@@ -22,7 +22,23 @@ class OutageSentenceTest {
 
         // the run ends during an interruption
         assertThat(RunSentences.unserved(result).orElseThrow())
-                .containsPattern(
-                        "in \\d+ interruptions \\(1 outage\\), longest above [\\d.]+ s, median above [\\d.]+ s");
+                .containsPattern("in \\d+ interruptions \\(1 outage\\), longest above [\\d.]+ s$");
+    }
+
+    @Test
+    void manyOutagesShowTheirMedian() {
+        assertThat(unserved("faults: [pause: {node: leader, at: 3100ms, lasts: 200ms, every: 1500ms, times: 10}]"))
+                .containsPattern("in 10 outages, longest 0.2\\d+ s, median 0.[12]\\d+ s");
+    }
+
+    @Test
+    void aRunWithoutAnOutageNamesNoThresholdThatAWaitMayExceed() {
+        assertThat(unserved("network: {loss: 0.01}")).endsWith("; no outage");
+    }
+
+    private static String unserved(String field) {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 1, duration: 19s, "
+                + "workload: {closedLoop: {outstanding: 1, thinkTime: 10ms, start: 3s}}, " + field + "}");
+        return RunSentences.unserved(Runner.run(scenario, 1)).orElseThrow();
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The prose parts of a run's report, for both terminals and pages. */
 final class RunSentences {
 
-    private static final int MANY_INTERRUPTIONS = 10;
+    private static final int MANY_OUTAGES = 10;
     private static final List<String> OF_SPREADING = List.of(
             "deliveryRatio",
             "tLastSeconds",
@@ -116,19 +116,14 @@ final class RunSentences {
                         + seconds(result, Availability.LONGEST_UNSERVED) + "; "
                 : "";
         if (outages.longValue() == 0) {
-            return Optional.of(client + "no outage longer than " + seconds(result, Availability.THRESHOLD));
+            return Optional.of(client + "no outage");
         }
         return Optional.of(client + "down " + seconds(result, Availability.DOWNTIME)
                 + (result.clusterOverTime() == null ? " in " : " in the worst group; all groups had ")
                 + interruptions(result, outages.longValue()) + ", longest " + seconds(result, Availability.LONGEST)
-                + median(result));
-    }
-
-    /** Many short interruptions are slow service, which their total and the longest do not show. */
-    private static String median(RunResult result) {
-        boolean hasMany =
-                result.measures().getOrDefault(Availability.INTERRUPTIONS, 0).longValue() >= MANY_INTERRUPTIONS;
-        return hasMany ? ", median " + seconds(result, Availability.DOWNTIME + "P50") : "";
+                + (outages.longValue() < MANY_OUTAGES
+                        ? ""
+                        : ", median " + seconds(result, Availability.DOWNTIME + "P50")));
     }
 
     /** Counts the intervals that the downtime consists of. Results of older versions have only the number of outages. */
