@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Other timeouts stand for changed code: elections take place at other times, and other servers win them. */
 class AnchoredReplayTest {
 
-    private static final long SEED = 1;
+    /** With this seed, a request follows the late election, which {@code stored-stays} needs to count an entry as durable. */
+    private static final long SEED = 3;
 
     @Tag("ci")
     @Test

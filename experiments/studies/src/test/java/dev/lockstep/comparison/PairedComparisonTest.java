@@ -24,7 +24,8 @@ class PairedComparisonTest {
     private static final List<String> MEASURES = List.of(RunFigures.LATENCY_P50, "messages");
 
     private static ScenarioTree echo(String... assignments) {
-        return ScenarioTree.parse("{protocol: echo, nodes: 3, clients: 2, duration: 3s}")
+        return ScenarioTree.parse(
+                        "{protocol: echo, nodes: 3, clients: 2, duration: 3s, workload: {openLoop: {start: 1s}}}")
                 .with(List.of(assignments));
     }
 

@@ -34,10 +34,10 @@ class TriggerShrinkingTest {
                       lasts: 2s
                       inject: [slow: {node: self, lasts: 1s, cpuFactor: 2}, crash: {node: self, lasts: 10ms, disk: WIPE}]
                 """);
-        Violation violation = Runner.run(scenario, 1).violations().get(0);
+        Violation violation = Runner.run(scenario, 2).violations().get(0);
 
         Capsule shrunk = new Shrinker(new ShrinkLimits(400, Duration.ofMinutes(5), 1))
-                .shrink(scenario, 1, violation, ShrinkListener.NONE)
+                .shrink(scenario, 2, violation, ShrinkListener.NONE)
                 .capsule();
 
         assertThat(shrunk.faults().faults()).singleElement().isInstanceOf(NodeFault.Crash.class);

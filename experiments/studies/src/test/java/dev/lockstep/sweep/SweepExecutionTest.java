@@ -114,7 +114,6 @@ class SweepExecutionTest {
                 "unavailableGroupsMax",
                 "unavailableGroupSeconds",
                 "leaseExpiries",
-                "longestWithoutWriteSeconds",
                 "longestRenewalSeconds",
                 "regionLinkMaxShare",
                 "replicaLagMax",
