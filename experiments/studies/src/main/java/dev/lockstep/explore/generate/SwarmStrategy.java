@@ -5,6 +5,7 @@ import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;
@@ -75,8 +76,15 @@ public final class SwarmStrategy implements Strategy {
         } else {
             schedule = faultSchedule(seed, draw, cluster, catalog, from, times);
         }
+        boolean awaitsCluster =
+                RuntimeFeature.LOAD_AWAITS_CLUSTER.isIn(cluster.effectiveRevision()) && draw.rarely("waiting load");
         return new RecoveryPhase(clusters, catalog, seed, model, schedule, times, ending)
-                .scenario((stop, loads) -> List.of(load(loads, scale.shortest(), stop)), null);
+                .scenario(
+                        (stop, loads) -> {
+                            Workload load = load(loads, scale.shortest(), stop);
+                            return List.of(awaitsCluster ? loads.withAutomaticStart(load) : load);
+                        },
+                        null);
     }
 
     private Ending ending(long seed, KeyedDraw draw, FaultModel model) {

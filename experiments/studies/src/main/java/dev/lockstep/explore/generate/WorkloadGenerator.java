@@ -102,6 +102,25 @@ final class WorkloadGenerator {
                 arrivals, shape(Math.min(rate(stop, isLight), rounded(maxOpenRate()))), start, stop, operations());
     }
 
+    /** Returns a loop that waits for the cluster, unless it would then miss most of the faults. */
+    Workload withAutomaticStart(Workload load) {
+        OpenLoop usual = OpenLoop.defaults();
+        if (usual.start().multipliedBy(2).compareTo(times.healAt()) > 0) {
+            return load;
+        } else if (load instanceof ClosedLoop closed) {
+            return new ClosedLoop(
+                    closed.outstanding(),
+                    closed.thinkTime(),
+                    usual.start(),
+                    closed.stop(),
+                    closed.operations(),
+                    closed.joinOver(),
+                    usual.unset());
+        }
+        OpenLoop open = (OpenLoop) load;
+        return new OpenLoop(open.arrivals(), open.rate(), usual.start(), open.stop(), open.operations(), usual.unset());
+    }
+
     /** Returns an open loop with this many operations per group and longest timeout, or as many as are safe. */
     Workload open(int perTimeout, Duration start, Duration stop, OperationMix mix, boolean isLight) {
         double limit = Math.min(maxOpenRate(), (isLight ? 0.1 : 1) * maxRate(times.healAt()));

@@ -259,21 +259,12 @@ final class PlanMutator {
             return new Phases(phases.phases().stream()
                     .map(part -> withLaterEnd(part, later))
                     .toList());
-        } else if (load instanceof OpenLoop open) {
-            return new OpenLoop(
-                    open.arrivals(),
-                    open.rate(),
-                    postponed(open.start(), later),
-                    open.stop() == null ? null : postponed(open.stop(), later),
-                    open.operations());
-        } else if (load instanceof ClosedLoop closed) {
-            return new ClosedLoop(
-                    closed.outstanding(),
-                    closed.thinkTime(),
-                    postponed(closed.start(), later),
-                    closed.stop() == null ? null : postponed(closed.stop(), later),
-                    closed.operations(),
-                    closed.joinOver());
+        } else if (load instanceof OpenLoop || load instanceof ClosedLoop) {
+            Duration stop = load.stop();
+            Record longer = RecordCopy.with((Record) load, "stop", stop == null ? null : postponed(stop, later));
+            Duration start = postponed(load.start(), later);
+            // an automatic start stays automatic unless it moves
+            return (Workload) (start.equals(load.start()) ? longer : RecordCopy.with(longer, "start", start));
         } else if (load instanceof Script script) {
             return new Script(script.operations().stream()
                     .map(operation ->
