@@ -1,5 +1,6 @@
 package dev.lockstep.saturation;
 
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.WindowRequests;
@@ -57,16 +58,19 @@ public final class OfferedLoad {
         // second half.
         Long late = requests.secondHalfShortfall();
         boolean hasLeveledOff = late != null
-                && mayHaveFilledIn(window, scenario)
+                && mayHaveFilledIn(window, scenario, result)
                 && growth <= maxFilling(arrivals, perSecond, requests.latency())
                 && late <= Math.min(growth / 4, noise(arrivals / 2, perSecond, requests.latency()));
         return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
     }
 
-    /** Returns whether the window opened less than one latency after the start of a steady load. */
-    private static boolean mayHaveFilledIn(WindowResult window, Scenario scenario) {
-        double loadedMillis =
-                window.fromSeconds() * 1e3 - scenario.workload().start().toMillis();
+    /** Returns whether the window opened less than one latency after a steady load began, or stopped waiting for the cluster. */
+    private static boolean mayHaveFilledIn(WindowResult window, Scenario scenario, RunResult result) {
+        double heldSeconds = scenario.workload().awaitsCluster()
+                ? result.measures().getOrDefault(Availability.STARTUP, 0).doubleValue()
+                : 0;
+        double loadedMillis = (window.fromSeconds() - heldSeconds) * 1e3
+                - scenario.workload().start().toMillis();
         return scenario.workload().isSteady()
                 && loadedMillis < window.requests().latency().maxMillis();
     }

@@ -52,6 +52,15 @@ class OfferedLoadTest {
         }
     }
 
+    @Test
+    void aPipelineThatFillsAfterTheLoadHasWaitedIsNoOverloadAndHidesNone() {
+        String fields = "duration: 10s, network: {topology: {mesh: {delay: 1s}}}, workload: {openLoop: {rate: ";
+        for (int seed = 1; seed <= 5; seed++) {
+            assertThat(isOverloaded(fields + "150}}", seed)).isFalse();
+            assertThat(isOverloaded(fields + "270}}", seed)).isTrue();
+        }
+    }
+
     @Tag("ci")
     @Test
     void largeBatchesInAShortWindowHideNoOverload() {
