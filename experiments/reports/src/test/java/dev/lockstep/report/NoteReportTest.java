@@ -70,13 +70,14 @@ class NoteReportTest {
                 CRASH + "protocol: raft, nodes: 6, clients: 2, groups: 2, options: {" + FAST
                         + "} | RETRY_AFTER_ELECTION",
                 CRASH + "protocol: raft, options: {retryTimeout: 60ms, " + FAST + "} | ''",
-                CRASH + "protocol: raft, " + SLOW + " | ''",
+                CRASH + "protocol: raft, " + SLOW + " | LONG_STARTUP",
                 CRASH + "protocol: pbft, options: {viewChangeTimeout: 200ms} | RETRY_BEFORE_ELECTION",
                 CRASH + "protocol: pbft, options: {clients: {retryTimeout: 200ms}} | ''",
                 "protocol: raft, duration: 5s, " + SLOW + " | LONG_STARTUP",
-                "protocol: raft, nodes: 1, duration: 20s, costs: {apply: 1ms}, workload: {openLoop: {rate: 700, operations: {readShare: 0}}}, "
-                        + SLOW + " | STARTUP_BACKLOG",
-                "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW + " | TOO_SHORT",
+                "protocol: raft, nodes: 1, duration: 20s, costs: {apply: 1ms}, workload: {openLoop: {start: 1s, rate: 700, operations: {readShare: 0}}}, "
+                        + SLOW + " | LONG_STARTUP STARTUP_BACKLOG",
+                "protocol: raft, duration: 5s, workload: {openLoop: {stop: 2s}}, " + SLOW
+                        + " | TOO_SHORT STARTUP_IN_WINDOW",
                 "protocol: raft, duration: 9s, faults: [pause: {node: [0, 1, 2], at: 1100ms, lasts: 1s}], " + SLOW
                         + " | STARTUP_IN_WINDOW",
                 "protocol: raft, duration: 6s, window: {until: 4s}, faults: [crash: {node: follower, at: 5s}] | FAULT_OUTSIDE_WINDOW",
