@@ -16,7 +16,7 @@ class DocumentedFailuresTest {
 
     private static final Page README = Page.read(Path.of("../README.md"));
     private static final Page GUIDE = Page.read(Path.of("../docs/guide/scenario.md"));
-    private static final int FAILING_SEED = 32;
+    private static final int FAILING_SEED = 81;
     private static final int TRIALS = 100;
 
     @Test
