@@ -46,7 +46,7 @@ class ForwardingTest {
     /** Deliberate exceptions. Each pattern must match the whole of a problem's description. */
     private static final List<Exemption> EXEMPTIONS = List.of(
             new Exemption(
-                    "(BenchAdvice|ClientAudit|EventStreamChecker|RecoveredIsStable|RoleTimeline|EventRecorder|FaultHarm|LeaseMeasure)\\..*|PreviousRoles.observe .*",
+                    "(BenchAdvice|ClientAudit|EventStreamChecker|RecoveredIsStable|RoleTimeline|EventRecorder|Disturbances|Availability|LeaseMeasure)\\..*|PreviousRoles.observe .*",
                     "queries an object that is notified separately"),
             new Exemption(
                     "(ReplicatedState|ScenarioSimplifier|SaturationEvaluator|ShardedSweep|Value)\\..*|(SignedNewView|.*ViewChange).kindName .*",

@@ -29,13 +29,13 @@ class GoldenFingerprintTest {
                 .duration(Duration.ofSeconds(155))
                 .build();
 
-        assertThat(fingerprints(scenario, 1)).containsExactly("1b6302eabe6a00bd");
+        assertThat(fingerprints(scenario, 1)).containsExactly("a59512fea752f305");
     }
 
     @Test
     void raftUnderFaultsWithThreeSeeds() {
         assertThat(fingerprints(new RaftUnderFaults().scenario(), 3))
-                .containsExactly("c99aa0c65a394456", "b389a4aeb0ebe05c", "0e80e3f85da832bb");
+                .containsExactly("2f848bb6ed411283", "49dcdc0b388d0566", "7b9c56ef139e4e39");
     }
 
     @Test
@@ -58,19 +58,19 @@ class GoldenFingerprintTest {
     @Test
     void pbftUnderFaultsWithThreeSeeds() {
         assertThat(fingerprints(new PbftUnderFaults().scenario(), 3))
-                .containsExactly("04b8e2c0458fda4f", "4c96d6a76627bdd1", "88dfa4c4890eb4a1");
+                .containsExactly("74bbe712cbb4041b", "54ae26606ed2617e", "0b93f30fa25ecdb0");
     }
 
     @Tag("ci")
     @Test
     void pbftViewChange() {
-        assertThat(fingerprints(new PbftViewChange().scenario(), 1)).containsExactly("d3bfc9c95639cd87");
+        assertThat(fingerprints(new PbftViewChange().scenario(), 1)).containsExactly("bf259147de5cd729");
     }
 
     @Tag("ci")
     @Test
     void pbftRecovery() {
-        assertThat(fingerprints(new PbftRecovery().scenario(), 1)).containsExactly("7dd3c60e37b1c779");
+        assertThat(fingerprints(new PbftRecovery().scenario(), 1)).containsExactly("c7bad30057ac55c5");
     }
 
     @Tag("ci")
