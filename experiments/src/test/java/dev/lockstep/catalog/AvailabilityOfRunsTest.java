@@ -121,8 +121,7 @@ class AvailabilityOfRunsTest {
     @Test
     void underLoadAShortOutageShowsAcrossRegions() {
         RunResult result = run(WAN + ";workload.openLoop.rate=300;faults=[pause: {node: 0, at: 7s, lasts: 400ms}]");
-        assertThat(metric(result, "downtimeSeconds"))
-                .isBetween(0.3, 0.5);
+        assertThat(metric(result, "downtimeSeconds")).isBetween(0.3, 0.5);
     }
 
     @Test

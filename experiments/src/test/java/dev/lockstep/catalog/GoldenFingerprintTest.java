@@ -80,7 +80,8 @@ class GoldenFingerprintTest {
                 .containsExactly("707d0d36c5135638", "400f4baf2f9e87f3", "b315d0a1b1043621");
         assertThat(fingerprints(atRevision(4, new PbftViewChange().scenario()), 1))
                 .containsExactly("9fdb644e4619fdc7");
-        assertThat(fingerprints(atRevision(4, new PbftRecovery().scenario()), 1)).containsExactly("ae53a56649c230b0");
+        assertThat(fingerprints(atRevision(4, new PbftRecovery().scenario()), 1))
+                .containsExactly("ae53a56649c230b0");
     }
 
     @Tag("ci")

@@ -37,7 +37,7 @@ class MaskedBugsTest {
                 "reboot | pbft/ProactiveNode | latest == null | latest != null | retransmits until it ends",
                 "transfer | pbft/PartitionFetcher | fetch.sentNanos <= overdueNanos | false | beyond its timeout",
                 "failover | pbft/ViewChanges | && newViews.hasQuorum() | && false | builds its view",
-                "pinned | gossip/antientropy/AntiEntropyClient | failsOver && expired.replica == replica | true | stays"
+                "pinned | gossip/antientropy/AntiEntropyClient | leave(context, expired.replica); } | } leave(context, expired.replica); | stays"
             })
     void aMaskedBugFailsAnAssertion(String scenario, String in, String replace, String by, String rule)
             throws Exception {

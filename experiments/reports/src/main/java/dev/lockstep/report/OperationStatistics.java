@@ -81,7 +81,7 @@ final class OperationStatistics {
                 millis("p99.99 latency", measured, LatencyStatistic.P9999),
                 row("slower than 10 times p50", "%.2f %%", 100 * all.outlierShare())));
         LatencySummary oneByOne = result.latencyAskedOneByOne();
-        if (oneByOne != null && oneByOne.p99Millis() < OMISSION_RATIO * all.p99Millis()) {
+        if (oneByOne != null && oneByOne.count() > 0 && oneByOne.p99Millis() < OMISSION_RATIO * all.p99Millis()) {
             lines.add(String.format(
                     Locale.ROOT,
                     "p99 is %s ms; with coordinated omission (one request at a time) it would appear as %s ms",

@@ -91,7 +91,10 @@ final class ThroughputBars {
         List<Long> perSecond = result.succeededPerSecond();
         ThroughputBars bars = new ThroughputBars(
                 perSecond,
-                firstWait(result, served(perSecond).getMin()),
+                served(perSecond).getMin()
+                        - result.measures()
+                                .getOrDefault(Availability.STARTUP, 0)
+                                .intValue(),
                 endsUnserved(result) ? result.virtualSeconds() : 0,
                 waits(result)::get);
         result.slowestOperations().forEach(slow -> bars.stall(slow.atSeconds(), slow.latencyMillis() / 1_000));
@@ -151,18 +154,6 @@ final class ThroughputBars {
                 .summaryStatistics();
     }
 
-    /** The start-up ends at the first success, or at an earlier fault, which may begin an outage. */
-    private static int firstWait(RunResult result, int firstSuccess) {
-        double end = firstSuccess;
-        if (result.measures().getOrDefault(Availability.OUTAGES, 0).longValue() > 0) {
-            for (FaultWindow fault : FaultWindow.effective(result.faults())) {
-                end = Math.min(end, fault.fromSeconds());
-            }
-        }
-        return (int) end
-                - result.measures().getOrDefault(Availability.STARTUP, 0).intValue();
-    }
-
     /** Distinguishes an outage that lasts to the end from a load that stops before it. */
     private static boolean endsUnserved(RunResult result) {
         List<LatencyInterval> intervals = result.latencyOverTime().intervals();
@@ -220,7 +211,9 @@ final class ThroughputBars {
         // the last second before a pause belongs to the load that precedes it
         int index = found >= 0 ? found : -found - (paused.get(second + 1) ? 2 : 1);
         int from = Math.max(0, Math.min(index - windowSeconds / 2, whole.length - windowSeconds));
-        return mean(Arrays.stream(whole, from, from + windowSeconds));
+        double mean = mean(Arrays.stream(whole, from, from + windowSeconds));
+        // a blank means no success, whatever the nearest whole seconds had
+        return mean == 0 ? perSecond.get(second) : mean;
     }
 
     private double mean(IntStream seconds) {

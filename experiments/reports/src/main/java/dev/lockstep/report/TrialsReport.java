@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.measure.Access;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
@@ -313,6 +314,7 @@ public record TrialsReport(
 
     private List<Map.Entry<String, Spread>> clientMetricsFirst() {
         return measures.entrySet().stream()
+                .filter(metric -> !Access.isLatencyMetric(metric.getKey()))
                 .sorted(Comparator.comparing(metric -> !CLIENT_METRICS.contains(metric.getKey())))
                 .toList();
     }

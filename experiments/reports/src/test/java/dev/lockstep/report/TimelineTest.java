@@ -57,6 +57,14 @@ class TimelineTest {
     }
 
     @Test
+    void aBurstOfSuccessesIsNotBlankBecauseOfALaterOutage() {
+        List<String> lines = linesOf("duration: 30s, workload: {closedLoop: {outstanding: 20, thinkTime: 5s}},"
+                + " faults: [pause: {node: leader, at: 20s, lasts: 4s}]");
+
+        assertThat(lines.get(1).substring(2, 20)).doesNotContain(" ");
+    }
+
+    @Test
     void anOutageThatLastsToTheEndIsShown() {
         assertThat(linesOf(
                                 "duration: 8s, workload: {openLoop: {rate: 40, start: 3s}}, faults: [crash: {node: 0, at: 5s}, crash: {node: 1, at: 5s}]")

@@ -10,7 +10,6 @@ import dev.lockstep.protocol.DurationSpread;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.workload.Workload;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -84,18 +83,17 @@ public final class Availability implements Measure {
      * Creates the observer for one run.
      *
      * @param source observes the operations, and determines the groups and the end of the warm-up
-     * @param roundTrip the longest round trip of the topology
      */
     public Availability(
             ClientMeasure source,
             Disturbances disturbances,
             Workload workload,
-            Duration roundTrip,
+            WaitLimits limits,
             Deadline deadline,
             ObservedPeriod period) {
         this.source = source;
         this.deadline = deadline;
-        this.limits = WaitLimits.of(roundTrip, deadline);
+        this.limits = limits;
         this.period = period;
         this.waits = new Waits(source, limits, disturbances, period);
         this.requests = new RequestAvailability(source, deadline, new ThinkTimes(workload), period);

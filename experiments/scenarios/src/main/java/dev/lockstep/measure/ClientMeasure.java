@@ -90,7 +90,12 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
                 from,
                 until,
                 milestones,
-                new WindowBounds(LoadPeriods.since(from), groups, true, Deadline.of(Deadline.DEFAULT), 0, 0));
+                new WindowBounds(
+                        LoadPeriods.since(from),
+                        groups,
+                        true,
+                        Deadline.of(Deadline.DEFAULT),
+                        WindowBounds.Allowances.NONE));
     }
 
     /** Creates an observer that also records the latencies of a measurement window. */

@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.measure.Availability.NEVER;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
+import com.google.common.primitives.Longs;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
 import java.util.NavigableSet;
@@ -25,8 +26,7 @@ public final class WindowBounds {
     private final boolean isFixed;
     private final Deadline deadline;
     private final long settlingNanos;
-    private final long protocolReadyNanos;
-    private final long clientsReadyNanos;
+    private final Allowances allowances;
 
     /** The times of faults, administrative actions and load peaks. {@link Disturbances} may add to them on another thread. */
     private final NavigableSet<Long> disturbancesNanos = new ConcurrentSkipListSet<>();
@@ -38,26 +38,29 @@ public final class WindowBounds {
     private long finalSettledNanos = NEVER;
 
     /**
+     * What can delay an undisturbed opening.
+     *
+     * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice
+     * @param clientsReadyNanos when the last of many clients is expected to have made its first request
+     * @param maxFillingNanos the most time that a load which begins at the first success gets for its first responses. It gets as
+     *     long as the start-up took, which includes one latency
+     */
+    public record Allowances(long protocolReadyNanos, long clientsReadyNanos, long maxFillingNanos) {
+        public static final Allowances NONE = new Allowances(0, 0, 0);
+    }
+
+    /**
      * Creates the bounds of one run.
      *
      * @param isFixed whether the window opens with the load, regardless of the start-up
-     * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice
-     * @param clientsReadyNanos when the last of many clients is expected to have made its first request
      */
-    public WindowBounds(
-            LoadPeriods load,
-            int groups,
-            boolean isFixed,
-            Deadline deadline,
-            long protocolReadyNanos,
-            long clientsReadyNanos) {
+    public WindowBounds(LoadPeriods load, int groups, boolean isFixed, Deadline deadline, Allowances allowances) {
         this.load = load;
         this.isFixed = isFixed;
         this.deadline = deadline;
         this.settlingNanos = Math.min(SETTLING_NANOS, load.nanosBetween(0, NEVER) / MIN_SETTLINGS_PER_LOAD + 1);
         this.startup = new Startup(groups, settlingNanos);
-        this.protocolReadyNanos = protocolReadyNanos;
-        this.clientsReadyNanos = clientsReadyNanos;
+        this.allowances = allowances;
     }
 
     /** Records the start of a fault, an administrative action or a load peak, at the latest when it happens. */
@@ -80,12 +83,16 @@ public final class WindowBounds {
         } else if (isFixed) {
             return load.startNanos();
         }
-        long readyNanos = Math.max(startup.readyNanos(), clientsReadyNanos);
-        long undisturbedNanos = Math.max(after(readyNanos, settlingNanos), protocolReadyNanos);
+        long readyNanos = startup.readyNanos();
+        long fillingNanos = Math.min(readyNanos - startup.firstInvokedNanos(), allowances.maxFillingNanos);
+        long undisturbedNanos = Longs.max(
+                after(Math.max(readyNanos, allowances.clientsReadyNanos), settlingNanos),
+                after(readyNanos, fillingNanos),
+                allowances.protocolReadyNanos);
         return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
     }
 
-    /** Returns the opening without the allowances for a joining overlay and many clients, which cannot excuse a wait. */
+    /** Returns the opening without the {@link Allowances}, which cannot excuse a wait. */
     long settledNanos() {
         return finalSettledNanos != NEVER
                 ? finalSettledNanos
@@ -150,13 +157,14 @@ public final class WindowBounds {
 
     /** Returns whether the window opened before the start-up had ended. */
     public boolean includesStartup() {
-        return openingNanos() < Math.max(startup.readyNanos(), protocolReadyNanos);
+        return openingNanos() < Math.max(startup.readyNanos(), allowances.protocolReadyNanos);
     }
 
     /** Returns the time until which a load must last to have a window, or NEVER if the start-up did not end. */
     public long neededNanos() {
         long settledNanos = after(startup.readyNanos(), SETTLING_NANOS);
-        return after(Math.max(settledNanos, Math.max(protocolReadyNanos, load.startNanos())), SETTLING_NANOS);
+        return after(
+                Math.max(settledNanos, Math.max(allowances.protocolReadyNanos, load.startNanos())), SETTLING_NANOS);
     }
 
     /** Returns the next time at which the window may open or close, unless a fault opens it, or NEVER. */

@@ -50,7 +50,7 @@ final class LoadGate {
     void defer(Host host, int client, LongConsumer retry) {
         Group group = groups[client % groups.length];
         if (group.deferred.isEmpty()) {
-            host.schedule(Math.min(group.nextProbeNanos, group.opensNanos), group);
+            host.schedule(Math.min(group.nextProbeNanos, releaseNanos.applyAsLong(group.firstNanos)), group);
         }
         group.deferred.add(retry);
     }
@@ -73,14 +73,14 @@ final class LoadGate {
 
         final List<LongConsumer> deferred = new ArrayList<>();
         boolean isOpen;
-        long opensNanos;
+        long firstNanos;
         long probeId = NONE;
         long nextProbeNanos;
 
         boolean admits(long nowNanos, long operationId) {
             if (probeId == NONE) {
-                opensNanos = releaseNanos.applyAsLong(nowNanos);
-            } else if (nowNanos < Math.min(nextProbeNanos, opensNanos)) {
+                firstNanos = nowNanos;
+            } else if (nowNanos < Math.min(nextProbeNanos, releaseNanos.applyAsLong(firstNanos))) {
                 return false;
             }
             probeId = operationId;

@@ -337,11 +337,18 @@ class AvailabilityTest {
         Cluster cluster = new Cluster(groups, 2);
         Duration from = Duration.ofMillis(fromMillis);
         Deadline deadline = Deadline.of(Deadline.DEFAULT);
-        WindowBounds bounds = new WindowBounds(LoadPeriods.since(from), groups, false, deadline, 0, 0);
+        WindowBounds bounds =
+                new WindowBounds(LoadPeriods.since(from), groups, false, deadline, WindowBounds.Allowances.NONE);
         firstClient = groups;
         clients = new ClientMeasure(cluster, groups, from, Duration.ZERO, null, bounds);
         disturbances = new Disturbances(GroupIds.of(groups, cluster), Roles.NONE, clients);
-        return new Availability(clients, disturbances, workload, roundTrip, deadline, ObservedPeriod.WHOLE_RUN);
+        return new Availability(
+                clients,
+                disturbances,
+                workload,
+                WaitLimits.of(roundTrip, deadline),
+                deadline,
+                ObservedPeriod.WHOLE_RUN);
     }
 
     private void fault(long at) {

@@ -90,6 +90,31 @@ class AwaitedClusterTest {
         assertThat(result.caveats()).extracting(RunNote::kind).contains(RunNote.Kind.STARTUP_IN_WINDOW);
     }
 
+    @Test
+    void aTriggerStartsTheLoadOnlyWhenItFires() {
+        String trigger = "faults=[trigger: {when: SEND, type: %s, inject: [pause: {node: self, lasts: 10s}]}]";
+
+        assertThat(run(trigger.formatted("Answer"), "duration=4s").operations().invoked())
+                .isEqualTo(3);
+        assertThat(run(trigger.formatted("NotLeader"), "duration=4s")
+                        .operations()
+                        .invoked())
+                .isEqualTo(1 + 2 * 200);
+    }
+
+    @Test
+    void theWindowOpensAfterTheFirstResponsesOfASlowNetwork() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: echo
+                nodes: 1
+                network: {topology: {mesh: {delay: 800ms}}}
+                workload: {openLoop: {rate: 100, arrivals: CONSTANT}}
+                duration: 8s
+                """), 1);
+
+        assertThat(metric(result, "operationsPerSecond")).isCloseTo(100, withinPercentage(1));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{openLoop: {rate: 50}}", "{closedLoop: {outstanding: 2}}"})
     void aClusterThatNeverServesFailsProgress(String workload) {

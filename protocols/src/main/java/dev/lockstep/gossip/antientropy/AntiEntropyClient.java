@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.flow.Allowance;
@@ -139,12 +140,14 @@ final class AntiEntropyClient implements Node {
         pending.remove(expired.request.operationId());
         adjustWindow(context, expired);
         window.enforce();
+        int before = failover.server();
         if (failsOver) {
             if (!isLegacy) {
                 failover.onTimeout(expired.replica, timeoutNanos, context::emit);
             }
             leave(context, expired.replica);
         }
+        check(failsOver || failover.server() == before, "a client without failover stays with its replica");
         deferOrAbandon(context, expired.request, "no answer");
         retryDeferred(context);
     }

@@ -115,7 +115,7 @@ public final class RunMeasurements {
                 source,
                 disturbances,
                 scenario.workload(),
-                scenario.network().topology().longestRoundTrip(scenario.cluster()),
+                WindowCollector.limitsOf(scenario),
                 WindowCollector.deadlineOf(scenario),
                 ObservedPeriod.of(window.from(), window.until()));
     }

@@ -3,12 +3,15 @@ package dev.lockstep.scenario.results;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.collect.Ordering;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.AccessLatency;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.Deadline;
+import dev.lockstep.measure.WaitLimits;
 import dev.lockstep.measure.WindowBounds;
 import dev.lockstep.measure.WindowMeasure;
 import dev.lockstep.protocol.Measure;
@@ -84,14 +87,20 @@ public final class WindowCollector {
                 scenario.groups(),
                 isFixed,
                 deadlineOf(scenario),
-                protocolReadyNanos(scenario),
-                clientsReadyNanos(scenario, load));
+                new WindowBounds.Allowances(
+                        protocolReadyNanos(scenario),
+                        clientsReadyNanos(scenario, load),
+                        maxFillingNanos(scenario, load)));
         actionsAndPeaksNanos(run).forEach(bounds::disturbed);
         return bounds;
     }
 
     static Deadline deadlineOf(Scenario scenario) {
         return Deadline.of(Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT));
+    }
+
+    static WaitLimits limitsOf(Scenario scenario) {
+        return WaitLimits.of(scenario.network().topology().longestRoundTrip(scenario.cluster()), deadlineOf(scenario));
     }
 
     private static LongStream actionsAndPeaksNanos(CheckedRun run) {
@@ -104,24 +113,46 @@ public final class WindowCollector {
 
     /**
      * Returns a function from the time of a first request to the time at which the window opens if no request has succeeded. It
-     * reads only the plan, because it decides the run.
+     * decides the run, so it reads the plan and the injector instead of observers, which may lag.
      */
     public LongUnaryOperator plannedOpeningNanos() {
         MeasurementWindow window = run.scenario().window();
         Duration from = window == null ? null : window.from();
         long fixedNanos = from == null ? Availability.NEVER : from.toNanos();
         long deadlineNanos = deadlineOf(run.scenario()).nanos();
-        LongStream faultsNanos = run.plan().faults().faults().stream()
-                .mapToLong(fault -> fault.at().toNanos());
-        long disturbedNanos =
-                LongStream.concat(faultsNanos, actionsAndPeaksNanos(run)).min().orElse(Availability.NEVER);
-        return firstNanos -> Math.min(fixedNanos, Math.max(disturbedNanos, firstNanos + deadlineNanos));
+        long plannedNanos = Math.min(
+                firstFaultNanos(run.plan().faults()),
+                actionsAndPeaksNanos(run).min().orElse(Availability.NEVER));
+        boolean hasTrigger = run.plan().faults().hasTrigger();
+        return firstNanos -> {
+            long disturbedNanos = hasTrigger ? Math.min(plannedNanos, firstFaultNanos(run.allFaults())) : plannedNanos;
+            return Math.min(fixedNanos, Math.max(disturbedNanos, firstNanos + deadlineNanos));
+        };
+    }
+
+    private static long firstFaultNanos(FaultPlan plan) {
+        return plan.faults().stream()
+                .filter(fault -> FaultType.of(fault) != FaultType.TRIGGER)
+                .mapToLong(fault -> fault.at().toNanos())
+                .min()
+                .orElse(Availability.NEVER);
     }
 
     /** Returns the start of the workload, delayed by the time for which it waited for the cluster. */
     long loadStartNanos() {
         Workload workload = run.scenario().workload();
         return workload.start().toNanos() + (workload.awaitsCluster() ? bounds.heldNanos() : 0);
+    }
+
+    /** An ordinary latency is within the limit. */
+    private static long maxFillingNanos(Scenario scenario, LoadPeriods load) {
+        return scenario.workload().awaitsCluster()
+                ? Math.min(limitsOf(scenario).limitNanos(), maxAllowanceNanos(load))
+                : 0;
+    }
+
+    private static long maxAllowanceNanos(LoadPeriods load) {
+        return (load.endNanos() - load.startNanos()) / 3;
     }
 
     /** The first request of a client also finds the leader. It takes about n ln n random arrivals to reach n clients. */
@@ -131,7 +162,7 @@ public final class WindowCollector {
                 && scenario.workload() instanceof OpenLoop open
                 && open.rate() instanceof Rate.Steady rate) {
             long nanos = (long) (clients * StrictMath.log(clients) / rate.perSecond() * NANOS_PER_SECOND);
-            return open.start().toNanos() + Math.min(nanos, (load.endNanos() - load.startNanos()) / 3);
+            return open.start().toNanos() + Math.min(nanos, maxAllowanceNanos(load));
         }
         return 0;
     }
