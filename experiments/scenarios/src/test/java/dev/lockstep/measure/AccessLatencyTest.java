@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AccessLatencyTest {
-    private static final long MILLI = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int CLIENT = 1;
 
     private final ClientMeasure clients = new ClientMeasure(new Cluster(1, 1), Duration.ZERO);
@@ -26,11 +26,11 @@ class AccessLatencyTest {
     void anUnservedWriteMakesNoLowerBoundOfReads() {
         clients.observe(0, CLIENT, new ClientEvent.Invoked(0, new Delete("k")));
         clients.observe(0, CLIENT, new ClientEvent.Invoked(1, new Get("k")));
-        clients.observe(MILLI, CLIENT, new ClientEvent.Failed(0, "rejected"));
-        clients.observe(2 * MILLI, CLIENT, new ClientEvent.Succeeded(1, Outcome.DONE));
+        clients.observe(NANOS_PER_MILLI, CLIENT, new ClientEvent.Failed(0, "rejected"));
+        clients.observe(2 * NANOS_PER_MILLI, CLIENT, new ClientEvent.Succeeded(1, Outcome.DONE));
 
         Map<String, Number> values =
-                ReportedMetrics.of(List.of(latency), 500 * MILLI).values();
+                ReportedMetrics.of(List.of(latency), 500 * NANOS_PER_MILLI).values();
 
         assertThat(values.get("readLatencyMaxMillis").doubleValue()).isCloseTo(2, withinPercentage(1));
         assertThat(LowerBound.namesIn(values, List.of()))
