@@ -2,7 +2,6 @@ package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -408,7 +407,8 @@ public record StoredSweep(
         if (columns.isEmpty()) {
             return StoredRevision.LAST_IMPLIED;
         }
-        return switch (Iterables.get(columns, columns.indexOf("peakRecoverySeconds") + 1, "")) {
+        int added = columns.indexOf("peakRecoverySeconds") + 1;
+        return switch (added < columns.size() ? columns.get(added) : "") {
             case "retryAmplification" -> StoredRevision.LAST_IMPLIED;
             case "controllerOptionChanges" -> StoredRevision.LAST_UNSTORED;
             default -> RuntimeRevision.FIRST;
