@@ -10,8 +10,8 @@ import java.time.Duration;
  * How do cluster size and packet loss affect Raft's latency and its downtime after a leader crash?
  *
  * <p>What to expect: the crash causes an outage of a little over a second, which dominates the 99th percentile. It is
- * shorter in larger clusters, where the first election timeout expires earlier. Loss adds downtime but barely moves the
- * median.
+ * shorter in larger clusters, where the first election timeout expires earlier. Loss barely moves the
+ * median, and its effect on the downtime is within the variation between seeds.
  */
 public final class RaftLossSweep {
 

@@ -196,7 +196,7 @@ final class DiskHandlers {
                                 : "the node had no synced cell " + named + "; it had " + sample(cells));
             }
             if (fault.recovery() == DataFault.Recovery.REFUSE) {
-                return injector.nodes().crash(window, node, DiskFate.KEEP);
+                return injector.nodes().crashVisibly(window, node, DiskFate.KEEP);
             }
             if (named == null && records > 0) {
                 return alter(node, window, injector, data -> data.truncateLog(select(fault, records)));
@@ -257,7 +257,7 @@ final class DiskHandlers {
             ActiveFault window,
             FaultInjector injector,
             Function<SyncedData, NodeLifecycle.SyncedDataLost> change) {
-        Injection crash = injector.nodes().crash(window, node, DiskFate.LOSE_UNSYNCED);
+        Injection crash = injector.nodes().crashVisibly(window, node, DiskFate.LOSE_UNSYNCED);
         NodeLifecycle.SyncedDataLost lost = change.apply(injector.host().syncedData(node));
         if (lost.logRecords() == 0 && lost.cells().isEmpty()) {
             return crash;

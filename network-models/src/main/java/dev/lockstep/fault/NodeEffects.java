@@ -39,10 +39,20 @@ final class NodeEffects {
         return takeDown(window, node, () -> killProcess(node));
     }
 
-    private void killProcess(int node) {
+    /** Like {@link #crash}, but clients notice, as they do when only the process ends. */
+    Injection crashVisibly(ActiveFault window, int node, DiskFate diskState) {
+        announceExit(node);
+        return crash(window, node, diskState);
+    }
+
+    private void announceExit(int node) {
         if (host.isUp(node)) {
             interceptors.beforeKill(node);
         }
+    }
+
+    private void killProcess(int node) {
+        announceExit(node);
         host.kill(node);
     }
 

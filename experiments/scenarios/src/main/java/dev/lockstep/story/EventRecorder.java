@@ -10,6 +10,7 @@ import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.LoggedException;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
@@ -136,7 +137,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
                 addRoleChanges(timeNanos);
             }
             return;
-        } else if (payload instanceof LoggedException) {
+        } else if (payload instanceof LoggedException || payload instanceof ConnectionNotice.Subscribed) {
             return;
         }
         // the kernel announces a start just before it counts that event

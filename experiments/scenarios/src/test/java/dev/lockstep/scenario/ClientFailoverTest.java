@@ -87,6 +87,24 @@ class ClientFailoverTest {
         assertThat(result.latency().minMillis()).isLessThan(20);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1500ms", "3300ms"})
+    void aPartitionThatHealsCostsNoSecondTimeout(String lasts) {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: gossip
+                nodes: 3
+                clients: 1
+                network: {topology: {regions: {names: [eu-west-1, us-east-1, us-west-2]}}}
+                workload: {closedLoop: {thinkTime: 100ms, operations: {readShare: 0}}}
+                faults: [partition: {groups: [[0], [1, 2, 3]], at: 2s, lasts: %s}]
+                window: {from: 9s}
+                duration: 10s
+                """.formatted(lasts)), 1);
+
+        assertThat(result.operations().abandoned()).isEqualTo(1);
+        assertThat(result.window().requests().latency().maxMillis()).isLessThan(20);
+    }
+
     @Test
     void aReplicaThatStaysDownCostsAClientOneTimeout() {
         RunResult result = run(

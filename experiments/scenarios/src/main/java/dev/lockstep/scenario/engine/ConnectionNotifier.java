@@ -10,9 +10,12 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ConnectionNotice;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -69,8 +72,7 @@ final class ConnectionNotifier implements PartitionedObserver {
             subscribers[node] = subscriber;
             subscriber.group.down.stream().forEach(replica -> subscriber.report(timeNanos, replica));
         } else if (event instanceof ConnectionNotice.Reconnect reconnect) {
-            Objects.requireNonNull(subscribers[node])
-                    .reportLater(timeNanos, reconnect.waitNanos(), reconnect.replica());
+            Objects.requireNonNull(subscribers[node]).reconnect(timeNanos, reconnect);
         } else if (ids.all().isReplica(node)) {
             onLifecycle(timeNanos, node, event);
         }
@@ -92,7 +94,10 @@ final class ConnectionNotifier implements PartitionedObserver {
         } else if (event instanceof NodeLifecycle.Started && group.down.get(replica)) {
             group.down.clear(replica);
             boolean resets = !group.exited.get(replica);
-            forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica, !resets));
+            forSubscribers(node, subscriber -> {
+                subscriber.cutSinceNanos.remove(replica);
+                subscriber.report(timeNanos, replica, !resets);
+            });
         }
     }
 
@@ -137,10 +142,20 @@ final class ConnectionNotifier implements PartitionedObserver {
         /** The replicas for which a retry is scheduled. */
         private final BitSet retrying = new BitSet(0);
 
+        /** The replicas that a partition kept the client from reconnecting to, and since when. */
+        final Map<Integer, Long> cutSinceNanos = new TreeMap<>();
+
         Subscriber(int node, Host host) {
             this.node = node;
             this.host = host;
             group = groups.get(ids.groupOf(node));
+        }
+
+        void reconnect(long nowNanos, ConnectionNotice.Reconnect request) {
+            if (roundTripNanos(request.replica()) == Double.POSITIVE_INFINITY) {
+                cutSinceNanos.putIfAbsent(request.replica(), nowNanos);
+            }
+            reportLater(nowNanos, request.waitNanos(), request.replica());
         }
 
         /** Sends the current state of a replica, unless it has crashed. */
@@ -159,7 +174,17 @@ final class ConnectionNotifier implements PartitionedObserver {
             }
             double delayNanos = delayNanos(notice);
             if (delayNanos < Double.POSITIVE_INFINITY) {
-                schedule(nowNanos, (long) delayNanos, isOpen ? "opens" : "closes", at -> deliver(at, notice));
+                // New requests would wait behind those that the link is still retransmitting, with backoff.
+                Long cutNanos = cutSinceNanos.remove(replica);
+                long backoffNanos = cutNanos == null || !isOpen
+                        ? 0
+                        : network.settling(Duration.ofNanos(nowNanos - cutNanos))
+                                .toNanos();
+                schedule(
+                        nowNanos,
+                        (long) (delayNanos + backoffNanos),
+                        isOpen ? "opens" : "closes",
+                        at -> deliver(at, notice));
             } else if (!retrying.get(replica)) {
                 retrying.set(replica);
                 reportLater(nowNanos, RETRY_NANOS, replica);
@@ -180,7 +205,12 @@ final class ConnectionNotifier implements PartitionedObserver {
             }
             return group.paused.get(notice.replica()) || isStalled.test(peer)
                     ? Double.POSITIVE_INFINITY
-                    : network.expectedDelayNanos(node, peer) + network.expectedDelayNanos(peer, node);
+                    : roundTripNanos(notice.replica());
+        }
+
+        private double roundTripNanos(int replica) {
+            int peer = ids.inRun(ids.groupOf(node), replica);
+            return network.expectedDelayNanos(node, peer) + network.expectedDelayNanos(peer, node);
         }
 
         /** Delivers a notice. The replica may have changed its state meanwhile, and notices can overtake each other. */
