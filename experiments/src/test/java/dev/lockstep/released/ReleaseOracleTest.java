@@ -349,6 +349,11 @@ class ReleaseOracleTest {
             // the internal data of the notes, which follow the current definitions
             caveats.removeAll();
         }
+        if (expected.at("/window/includesStartup").asBoolean()
+                && actual.at("/window/wholeRun").asBoolean()) {
+            // the window had only requests of the start-up, which the current definition omits
+            ((ObjectNode) expected).putObject("window");
+        }
         assertThat(Sets.difference(fieldNames(expected, ""), fieldNames(actual, "")))
                 .as("missing fields")
                 .allMatch(ReleaseOracleTest::mayHaveNoValue);

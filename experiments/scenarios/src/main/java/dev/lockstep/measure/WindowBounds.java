@@ -40,7 +40,7 @@ public final class WindowBounds {
     /**
      * What can delay an undisturbed opening.
      *
-     * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice
+     * @param protocolReadyNanos when the protocol has finished a start-up that its clients do not notice. A disturbance ends it
      * @param clientsReadyNanos when the last of many clients is expected to have made its first request
      * @param maxFillingNanos the most time that a load which begins at the first success gets for its first responses. It gets as
      *     long as the start-up took, which includes one latency
@@ -88,7 +88,7 @@ public final class WindowBounds {
         long undisturbedNanos = Longs.max(
                 after(Math.max(readyNanos, allowances.clientsReadyNanos), settlingNanos),
                 after(readyNanos, fillingNanos),
-                allowances.protocolReadyNanos);
+                Math.min(allowances.protocolReadyNanos, firstDisturbanceNanos()));
         return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
     }
 

@@ -93,6 +93,19 @@ class MeasurementWindowTest {
     }
 
     @Test
+    void aFaultBeforeTheLoadEndsTheAllowanceForAJoiningOverlay() {
+        String joining =
+                "{protocol: broadcast, nodes: 16, workload: {openLoop: {rate: 20, start: 4500ms}}, duration: 6s";
+
+        assertThat(Runner.run(Scenario.fromYaml(joining + "}"), 1).window().wholeRun())
+                .isTrue();
+        assertThat(Runner.run(Scenario.fromYaml(joining + ", faults: [kill: {node: 3, at: 3s}]}"), 1)
+                        .window()
+                        .fromSeconds())
+                .isLessThan(5);
+    }
+
+    @Test
     void theWindowDoesNotChangeTheRun() {
         assertThat(run("window={from: 3s, until: 4s}").fingerprint())
                 .isEqualTo(run("window=null").fingerprint());
