@@ -28,7 +28,7 @@ class AvailabilityOfRunsTest {
 
     private static final String WAN = "network={topology: {regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}}}";
 
-    /** From 400 operations per second across regions some client always waits, so the outages are the long gaps between responses. */
+    /** From 400 operations per second across regions some client always waits, so the outages are the long gaps between responses in time. */
     @Test
     @Tag("slow")
     @Tag("full")
@@ -40,6 +40,7 @@ class AvailabilityOfRunsTest {
         RunResult result = Runner.prepare(scenario, 1, List.of(recorder)).execute(ProgressListener.NONE);
         double[] responses = recorder.history().entries().stream()
                 .filter(entry -> entry.completion() == History.Completion.OK)
+                .filter(entry -> entry.completedNanos() - entry.invokedNanos() <= 1_000_000_000)
                 .mapToDouble(entry -> entry.completedNanos() / 1e9)
                 .sorted()
                 .toArray();
@@ -57,15 +58,11 @@ class AvailabilityOfRunsTest {
         }
         assertThat(gaps).hasSize(2);
         double down = gaps.get(0) + gaps.get(1);
-        long inTime = recorder.history().entries().stream()
-                .filter(entry -> entry.completion() == History.Completion.OK)
-                .filter(entry -> entry.completedNanos() - entry.invokedNanos() <= 1_000_000_000)
-                .count();
         assertThat(metric(result, "downtimeSeconds")).isCloseTo(down, within(1e-6));
         assertThat(metric(result, "longestDowntimeSeconds"))
                 .isCloseTo(Math.max(gaps.get(0), gaps.get(1)), within(1e-6));
         assertThat(metric(result, "availability"))
-                .isCloseTo(inTime / (double) result.operations().invoked(), within(1e-4));
+                .isCloseTo(responses.length / (double) result.operations().invoked(), within(1e-4));
         assertThat(result.faultImpacts().get(2).outageSeconds()).isZero();
     }
 

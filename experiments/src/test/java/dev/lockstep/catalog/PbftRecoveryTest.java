@@ -46,6 +46,13 @@ class PbftRecoveryTest {
     }
 
     @Test
+    void aReplicaMayBeTheFirstToCommitABatchJustBeforeItsRecoveryCompletes() {
+        List<String> changes = List.of("options.optimizations.tentative=true", "runtimeRevision=6");
+
+        assertPassed(Runner.run(ScenarioTree.of(ATTACKED).with(changes).bind(), 26));
+    }
+
+    @Test
     void withoutRecoveryAgreementBreaksAndTheTwoThatFellFirstAreNamed() {
         Scenario scenario = PbftRecovery.withoutRecovery(ATTACKED);
         assertThat(scenario.faults().faults()).noneMatch(PbftRecoveryTest::isReboot);

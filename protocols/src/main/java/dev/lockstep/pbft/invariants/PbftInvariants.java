@@ -34,6 +34,7 @@ public final class PbftInvariants implements Invariant {
     private final CommittedBatches committed;
     private final IssuedRequests issued;
     private final RecentBatches batches;
+    private final TotalOrder orderCheck;
     private final NewViewIsProved proofCheck;
     private final ClaimsAreTrue claimCheck;
     private final List<PbftInvariant> invariants;
@@ -63,13 +64,14 @@ public final class PbftInvariants implements Invariant {
         committed = new CommittedBatches(cluster.replicas());
         issued = new IssuedRequests(cluster);
         batches = new RecentBatches(cluster);
+        orderCheck = new TotalOrder(cluster, committed, batches);
         proofCheck = new NewViewIsProved(replicas, quorums.faulty());
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
         claimCheck = new ClaimsAreTrue(options, quorums, faulty, issued, checkpointAgreement::mayExist);
         invariants = List.of(
                 new PreparedAgreement(committed, batches),
                 new Agreement(committed, batches),
-                new TotalOrder(cluster, committed, batches),
+                orderCheck,
                 new SameResults(committed, batches),
                 new Validity(issued, batches),
                 new ExactlyOnce(issued, batches),
@@ -146,6 +148,9 @@ public final class PbftInvariants implements Invariant {
         }
         // a request that a replica issues during its recovery may execute after it has recovered
         boolean isTrusted = !faulty.isByzantine(node) || (node < replicas && event instanceof PbftEvent.Asked);
+        if (!isTrusted && node < replicas) {
+            orderCheck.followUntrusted(node, pbftEvent);
+        }
         if (voided || !isTrusted) {
             return;
         }

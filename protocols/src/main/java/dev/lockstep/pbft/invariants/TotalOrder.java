@@ -3,6 +3,10 @@ package dev.lockstep.pbft.invariants;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.protocol.Cluster;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that replicas execute only committed batches, in sequence number order and without gaps. After a state
@@ -14,6 +18,9 @@ final class TotalOrder extends PbftInvariant {
     private final CommittedBatches committed;
     private final long[] executed;
 
+    /** By replica and sequence number, the commits from before its recovery completed that it has not executed yet. */
+    private final List<NavigableMap<Long, PbftEvent.Committed>> earlyCommits;
+
     TotalOrder(Cluster cluster, CommittedBatches committed, RecentBatches batches) {
         super(
                 "total-order",
@@ -24,6 +31,20 @@ final class TotalOrder extends PbftInvariant {
         this.batches = batches;
         this.committed = committed;
         executed = new long[cluster.replicas()];
+        earlyCommits = Stream.<NavigableMap<Long, PbftEvent.Committed>>generate(TreeMap::new)
+                .limit(cluster.replicas())
+                .toList();
+    }
+
+    /** Follows a replica that is not trusted yet. It may commit a batch before any other does, and execute it once it has recovered. */
+    void followUntrusted(int replica, PbftEvent event) {
+        if (event instanceof PbftEvent.Committed commit) {
+            earlyCommits.get(replica).put(commit.sequence(), commit);
+        } else if (event instanceof PbftEvent.Executed execution) {
+            earlyCommits.get(replica).headMap(execution.sequence(), true).clear();
+        } else if (event instanceof PbftEvent.Recovered) {
+            earlyCommits.get(replica).clear();
+        }
     }
 
     @Override
@@ -37,6 +58,12 @@ final class TotalOrder extends PbftInvariant {
                         .index(sequence, executed[node]);
             }
             executed[node] = sequence;
+            PbftEvent.Committed early = earlyCommits.get(node).isEmpty()
+                    ? null
+                    : earlyCommits.get(node).remove(sequence);
+            if (early != null) {
+                committed.commit(node, sequence, early.view(), early.digest());
+            }
             if (committed.digest(sequence) != execution.batch().digest() && sequence > committed.horizon()) {
                 throw uncommitted(node, sequence, execution.batch().digest());
             }
