@@ -30,7 +30,7 @@ class TuneCommandTest {
         protocol: raft
         nodes: 3
         clients: 3
-        options: {replication: {maxBatchEntries: 1, pipelineEntries: 1}}
+        options: {initialState: {term: 1, leader: 0}, replication: {maxBatchEntries: 1, pipelineEntries: 1}}
         network: {topology: {mesh: {delay: 20ms}}}
         workload: {closedLoop: {outstanding: 10, start: 3s, operations: {readShare: 0}}}
         duration: 5s
