@@ -257,7 +257,7 @@ class LivenessMatrixTest {
                         "keys={count: 10, choice: ZIPFIAN}",
                         "keys={count: 10000, choice: ZIPFIAN}",
                         "writes={put: 0, insert: 1}")
-                .map(mix -> "workload.openLoop.operations." + mix);
+                .map(mix -> "workload.openLoop.start=1s; workload.openLoop.operations." + mix);
         String roundRobin = IntStream.range(0, 3_000)
                 .mapToObj(i -> "{at: %dms, client: %d, kind: GET, key: k%d}".formatted(1_000 + 10 * i, i % 2, i % 25))
                 .collect(Collectors.joining(", ", "duration=31s; workload={script: [", "]}"));
