@@ -3,7 +3,6 @@ package dev.lockstep.measure;
 import static dev.lockstep.measure.Availability.NEVER;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
-import com.google.common.primitives.Longs;
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
 import java.util.NavigableSet;
@@ -85,10 +84,11 @@ public final class WindowBounds {
         }
         long readyNanos = startup.readyNanos();
         long fillingNanos = Math.min(readyNanos - startup.firstInvokedNanos(), allowances.maxFillingNanos);
-        long undisturbedNanos = Longs.max(
+        long servingNanos = Math.max(
                 after(Math.max(readyNanos, allowances.clientsReadyNanos), settlingNanos),
-                after(readyNanos, fillingNanos),
-                Math.min(allowances.protocolReadyNanos, firstDisturbanceNanos()));
+                after(readyNanos, fillingNanos));
+        long undisturbedNanos =
+                Math.max(servingNanos, Math.min(allowances.protocolReadyNanos, firstDisturbanceNanos()));
         return Math.max(load.startNanos(), Math.min(undisturbedNanos, disturbedOpeningNanos()));
     }
 
