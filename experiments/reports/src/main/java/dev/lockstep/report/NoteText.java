@@ -78,6 +78,9 @@ public final class NoteText {
             case STARTUP_BACKLOG ->
                 "a backlog from the start-up drained in the window" + runs
                         + ", which raises latency and utilization; start the load later, or omit its start";
+            case TRACE_CUT ->
+                "waiting for the cluster moved " + upTo + ReportNumbers.counted(count, "operation")
+                        + " of the trace past the end of the load" + runs + "; extend the run or the trace's stop";
             case FAULT_OUTSIDE_WINDOW ->
                 upTo + ReportNumbers.counted(count, "fault") + " began outside the measurement window" + runs
                         + ", so latency and throughput may omit the impact";

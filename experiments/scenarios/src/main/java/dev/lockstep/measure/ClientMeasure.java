@@ -18,6 +18,7 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.statistics.ObservationSeries;
 import dev.lockstep.statistics.SteadyState;
 import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.TraceDelayed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -123,7 +124,7 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ClientEvent.class, NodeLifecycle.class);
+        return List.of(ClientEvent.class, NodeLifecycle.class, TraceDelayed.class);
     }
 
     @Internal
@@ -153,6 +154,8 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
             tracker.invoked(timeNanos, node, invocation);
         } else if (event instanceof NodeLifecycle.Crashed) {
             tracker.crashed(timeNanos, node);
+        } else if (event instanceof TraceDelayed delay) {
+            bounds.delayed(delay);
         } else if (event instanceof ClientEvent completion && !tracker.completed(timeNanos, node, completion)) {
             throw FailedCode.ofCompletion(
                     node,

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 
 /**
  * Counts the expiries of {@link Renewals}. A renewal lasts from when it is due until an attempt succeeds, or until the
- * workload or the run ends. It is one expiry if that is longer than the deadline.
+ * workload or the run ends. It is one expiry if that is longer than the deadline. Renewals that wait for the cluster are
+ * not due before it serves.
  */
 @Internal
 public final class LeaseMeasure implements Measure {
@@ -33,12 +34,15 @@ public final class LeaseMeasure implements Measure {
     private final Cluster cluster;
     private final long stopNanos;
     private final Availability availability;
+    private final WindowBounds bounds;
     private final List<Lease> leases;
     private long expiries;
     private long longestNanos = NOT_DUE;
 
     /** Creates the measure for one run, in which the renewals stop at {@code loadEnd}. */
-    public LeaseMeasure(Renewals workload, Cluster cluster, Duration loadEnd, Availability availability) {
+    public LeaseMeasure(
+            Renewals workload, Cluster cluster, Duration loadEnd, Availability availability, WindowBounds bounds) {
+        this.bounds = bounds;
         this.availability = availability;
         this.workload = workload;
         this.cluster = cluster;
@@ -77,6 +81,7 @@ public final class LeaseMeasure implements Measure {
             expiries += isExpiry(tookNanos) ? 1 : 0;
             longestNanos = Math.max(longestNanos, tookNanos);
             lease.dueNanos = timeNanos + workload.period().toNanos();
+            lease.isAcquired = true;
         }
     }
 
@@ -92,7 +97,7 @@ public final class LeaseMeasure implements Measure {
             long openNanos = elapsedNanos(lease, endNanos);
             if (openNanos > 0
                     && (isUndecided
-                            || availability.waits().isOverdue(client, lease.dueNanos, lease.dueNanos + openNanos))) {
+                            || availability.waits().isOverdue(client, dueNanos(lease), dueNanos(lease) + openNanos))) {
                 mayGrow = true;
                 mayExpire |= !isExpiry(openNanos);
             }
@@ -105,7 +110,17 @@ public final class LeaseMeasure implements Measure {
 
     /** Returns how long the renewal of a lease has been due. A holder cannot retry after the stop, so time ends there. */
     private long elapsedNanos(Lease lease, long nowNanos) {
-        return Math.max(NOT_DUE, Math.min(nowNanos, stopNanos) - lease.dueNanos);
+        return Math.max(NOT_DUE, Math.min(nowNanos, stopNanos) - dueNanos(lease));
+    }
+
+    /** A holder that waits for the cluster skips whole periods, so that the renewals stay spread. */
+    private long dueNanos(Lease lease) {
+        long releaseNanos = Math.min(bounds.releaseNanos(), stopNanos);
+        if (lease.isAcquired || !workload.holdersAwaitCluster() || lease.dueNanos >= releaseNanos) {
+            return lease.dueNanos;
+        }
+        return releaseNanos
+                + Math.floorMod(lease.dueNanos - releaseNanos, workload.period().toNanos());
     }
 
     private boolean isExpiry(long renewalNanos) {
@@ -116,6 +131,7 @@ public final class LeaseMeasure implements Measure {
 
         final String key;
         long dueNanos;
+        boolean isAcquired;
         long attemptId = -1;
         long attemptedNanos;
 

@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.workload.LoadPeriods;
+import dev.lockstep.workload.TraceDelayed;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
@@ -20,7 +21,6 @@ public final class WindowBounds {
     /** Settling takes at most this part of the load, so that a short run has a window. */
     private static final int MIN_SETTLINGS_PER_LOAD = 10;
 
-    private final LoadPeriods load;
     private final Startup startup;
     private final boolean isFixed;
     private final Deadline deadline;
@@ -29,6 +29,9 @@ public final class WindowBounds {
 
     /** The times of faults, administrative actions and load peaks. {@link Disturbances} may add to them on another thread. */
     private final NavigableSet<Long> disturbancesNanos = new ConcurrentSkipListSet<>();
+
+    private LoadPeriods load;
+    private int cutRows;
 
     /** The opening, once it has passed. */
     private long openedNanos = NEVER;
@@ -65,6 +68,16 @@ public final class WindowBounds {
     /** Records the start of a fault, an administrative action or a load peak, at the latest when it happens. */
     public void disturbed(long timeNanos) {
         disturbancesNanos.add(timeNanos);
+    }
+
+    void delayed(TraceDelayed delay) {
+        load = load.after(delay);
+        cutRows = delay.cutRows();
+    }
+
+    /** Returns the number of rows of a trace that waiting for the cluster has moved past the end of the load. */
+    public int cutRows() {
+        return cutRows;
     }
 
     Startup startup() {
@@ -155,6 +168,11 @@ public final class WindowBounds {
         return startup.meanNanosBefore(openingNanos());
     }
 
+    /** Returns when the last group stopped holding a load that waits for the cluster, or NEVER. */
+    long releaseNanos() {
+        return Math.min(startup.readyNanos(), openingNanos());
+    }
+
     /** Returns whether the window opened before the start-up had ended. */
     public boolean includesStartup() {
         return openingNanos() < Math.max(startup.readyNanos(), allowances.protocolReadyNanos);
@@ -170,12 +188,17 @@ public final class WindowBounds {
     /** Returns the next time at which the window may open or close, unless a fault opens it, or NEVER. */
     public long nextChangeNanos(long nowNanos) {
         long nextNanos = load.nextBoundNanos(nowNanos);
-        if (!load.contains(nowNanos) || contains(nowNanos)) {
+        // until the start-up ends, a trace that waits can still extend the load
+        boolean mayOpen = load.contains(nowNanos)
+                || (nowNanos >= load.startNanos() && load.canExtend() && startup.readyNanos() == NEVER);
+        if (!mayOpen || contains(nowNanos)) {
             return nextNanos;
         }
         // a first request or success that comes now cannot open the window any sooner
         long soonestNanos = nowNanos
                 + (startup.firstInvokedNanos() == NEVER ? Math.min(settlingNanos, deadline.nanos()) : settlingNanos);
-        return Math.min(Math.min(nextNanos, disturbanceFrom(nowNanos + 1)), Math.min(openingNanos(), soonestNanos));
+        return Math.min(
+                Math.min(nextNanos, disturbanceFrom(nowNanos + 1)),
+                Math.min(openingNanos() > nowNanos ? openingNanos() : NEVER, soonestNanos));
     }
 }

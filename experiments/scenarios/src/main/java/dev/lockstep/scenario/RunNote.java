@@ -27,6 +27,8 @@ public record RunNote(Kind kind, String subject, double value) {
         LONG_STARTUP,
         /** The value is the number of requests. */
         STARTUP_BACKLOG,
+        /** The value is the number of rows. */
+        TRACE_CUT,
         /** The value is the number of faults. */
         FAULT_OUTSIDE_WINDOW,
         /** The subject names a {@link CrossedLimit}. */

@@ -144,7 +144,7 @@ final class ClosedLoopLoad implements ClientLoad {
                 invokeAtOwner(host);
             } else if (!isHeld(host, client)) {
                 firstId = Math.min(firstId, invoker.nextId(client));
-                inFlight += invoker.invoke(host, client, source, TraceRow.ANY, LoadGate.OPEN) ? 1 : 0;
+                inFlight += invoker.invoke(host, client, source, LoadGate.OPEN) ? 1 : 0;
             }
         }
 
@@ -162,7 +162,7 @@ final class ClosedLoopLoad implements ClientLoad {
         }
 
         private void invokeAtOwner(Host host) {
-            KeyValueOperation operation = invoker.generate(client, source);
+            KeyValueOperation operation = invoker.generate(client, source, TraceRow.ANY);
             Loop owner = loops[invoker.clientFor(client, operation)];
             if (isHeld(host, owner.client)) {
                 return;

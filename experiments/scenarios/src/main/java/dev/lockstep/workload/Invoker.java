@@ -27,7 +27,7 @@ final class Invoker {
 
     private long firstId;
 
-    /** Holds the loops that wait for the cluster. */
+    /** Holds the loads that wait for the cluster. */
     LoadGate gate = LoadGate.OPEN;
 
     /** Multiplies the rate of open loops. */
@@ -58,12 +58,10 @@ final class Invoker {
     /**
      * Invokes a client's next operation unless the client is down or the gate holds it, and returns whether it did. With
      * {@link Routing#KEY}, the client that {@link #clientFor} returns invokes it instead.
-     *
-     * @param row the fields that a trace specifies
      */
-    boolean invoke(Host host, int client, OperationSource source, TraceRow row, LoadGate gate) {
+    boolean invoke(Host host, int client, OperationSource source, LoadGate gate) {
         if (routesByKey) {
-            KeyValueOperation operation = source.operation(client, nextIndex[client]++, row);
+            KeyValueOperation operation = generate(client, source, TraceRow.ANY);
             int owner = clientFor(client, operation);
             return !isHeld(host, owner, gate) && invokeIfUp(host, owner, operation);
         } else if (!isUp(host, client)) {
@@ -74,7 +72,7 @@ final class Invoker {
         if (isHeld(host, client, gate)) {
             return false;
         }
-        invoke(host, nodeOf(client), source.operation(client, index, row));
+        invoke(host, nodeOf(client), source.operation(client, index, TraceRow.ANY));
         return true;
     }
 
@@ -84,8 +82,8 @@ final class Invoker {
     }
 
     /** Generates a client's next operation without invoking it. */
-    KeyValueOperation generate(int client, OperationSource source) {
-        return source.operation(client, nextIndex[client]++, TraceRow.ANY);
+    KeyValueOperation generate(int client, OperationSource source, TraceRow row) {
+        return source.operation(client, nextIndex[client]++, row);
     }
 
     /** Returns the client that has the same rank in the group of the operation's key as {@code client} in its own. */

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
+import com.google.common.primitives.Longs;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,19 +17,24 @@ public final class LoadPeriods {
     /** Starts and ends in turn, strictly ascending. */
     private final long[] boundsNanos;
 
-    private LoadPeriods(long[] boundsNanos) {
+    /** How far a trace can move the end of the first period. */
+    private final long latestFirstEndNanos;
+
+    private LoadPeriods(long[] boundsNanos, long latestFirstEndNanos) {
         this.boundsNanos = boundsNanos;
+        this.latestFirstEndNanos = latestFirstEndNanos;
     }
 
     /** Returns one period that never ends. */
     public static LoadPeriods since(Duration start) {
-        return new LoadPeriods(new long[] {start.toNanos(), Long.MAX_VALUE});
+        return new LoadPeriods(new long[] {start.toNanos(), Long.MAX_VALUE}, 0);
     }
 
     /** Returns the periods of a workload between two times. */
     public static LoadPeriods of(Workload workload, Duration from, Duration until) {
         RangeSet<Long> periods = TreeRangeSet.create();
-        for (Workload phase : workload instanceof Phases several ? several.phases() : List.of(workload)) {
+        List<Workload> phases = workload instanceof Phases several ? several.phases() : List.of(workload);
+        for (Workload phase : phases) {
             long startNanos = Math.max(from.toNanos(), phase.start().toNanos());
             // a script has no rate, so alone it is measured until the run ends
             long endNanos =
@@ -37,14 +43,38 @@ public final class LoadPeriods {
                 periods.add(Range.closedOpen(startNanos, endNanos));
             }
         }
-        return new LoadPeriods(periods.asRanges().stream()
+        long[] boundsNanos = periods.asRanges().stream()
                 .flatMapToLong(period -> LongStream.of(period.lowerEndpoint(), period.upperEndpoint()))
-                .toArray());
+                .toArray();
+        return new LoadPeriods(
+                boundsNanos, phases.get(0) instanceof Trace trace ? Math.min(until.toNanos(), stopNanos(trace)) : 0);
+    }
+
+    /** Returns whether the first period is that of a trace, and could end later. */
+    public boolean canExtend() {
+        return !isEmpty() && boundsNanos[1] < latestFirstEndNanos;
+    }
+
+    /** Returns the periods after a trace that is the first phase has waited for the cluster. */
+    public LoadPeriods after(TraceDelayed delay) {
+        if (!canExtend()) {
+            return this;
+        }
+        long[] delayed = boundsNanos.clone();
+        delayed[1] = Math.min(delayed[1] + delay.nanos(), latestFirstEndNanos);
+        if (delayed.length > 2 && delayed[1] == delayed[2]) {
+            delayed = Longs.concat(new long[] {delayed[0]}, Arrays.copyOfRange(delayed, 3, delayed.length));
+        }
+        return new LoadPeriods(delayed, latestFirstEndNanos);
+    }
+
+    private static long stopNanos(Workload phase) {
+        Duration stop = phase.stop();
+        return stop == null ? Long.MAX_VALUE : stop.toNanos();
     }
 
     private static long endOfPhaseNanos(Workload phase) {
-        Duration stop = phase.stop();
-        long stopNanos = stop == null ? Long.MAX_VALUE : stop.toNanos();
+        long stopNanos = stopNanos(phase);
         if (phase instanceof Script script) {
             return script.last().toNanos() + 1;
         } else if (phase instanceof Trace trace) {

@@ -73,7 +73,7 @@ final class OpenLoopLoad implements ClientLoad {
 
         @Override
         public void run(Host host) {
-            invoker.invoke(host, client, source, TraceRow.ANY, awaitsCluster ? invoker.gate : LoadGate.OPEN);
+            invoker.invoke(host, client, source, awaitsCluster ? invoker.gate : LoadGate.OPEN);
             scheduleNext(host);
         }
 

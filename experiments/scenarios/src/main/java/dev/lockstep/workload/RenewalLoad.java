@@ -111,7 +111,8 @@ final class RenewalLoad implements ClientLoad {
 
         void attempt(Host host) {
             attemptedNanos = host.nowNanos();
-            if (!invoker.isUp(host, client)) {
+            if (!invoker.isUp(host, client)
+                    || (workload.holdersAwaitCluster() && invoker.isHeld(host, client, invoker.gate))) {
                 retry(host, attemptedNanos);
                 return;
             }

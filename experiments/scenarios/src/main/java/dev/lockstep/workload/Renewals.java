@@ -1,7 +1,9 @@
 package dev.lockstep.workload;
 
+import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,22 +22,32 @@ import org.jspecify.annotations.Nullable;
  * @param start see {@link Workload#start()}. The first renewals are spread evenly over one period
  * @param stop see {@link Workload#stop()}
  * @param load another workload that the same clients run from {@code start} to {@code stop} at most, or null
+ * @param unset internal: whether {@code start} is {@code auto}
  */
 public record Renewals(
         Duration period,
         Duration deadline,
         @Nullable Duration timeout,
-        Duration start,
+        @Automatic Duration start,
         @Nullable Duration stop,
-        @Nullable Workload load)
+        @Nullable Workload load,
+        @Internal UnsetFields unset)
         implements Workload {
 
-    /** Returns the defaults of Kubernetes, a period of 2 s and a deadline of 10 s, starting at 1 s. */
+    /** Returns the defaults of Kubernetes, a period of 2 s and a deadline of 10 s, once the cluster serves. */
     public static Renewals defaults() {
-        return new Renewals(Duration.ofSeconds(2), Duration.ofSeconds(10), null, Duration.ofSeconds(1), null, null);
+        return new Renewals(
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(10),
+                null,
+                Duration.ofSeconds(1),
+                null,
+                null,
+                UnsetFields.automatic(Workloads.START));
     }
 
     /** Validates the times, and that the other load lies within them. */
+    @Internal
     public Renewals {
         Quantities.requirePositive("period", period);
         Quantities.requireAbove("deadline", deadline, "period", period);
@@ -56,24 +68,35 @@ public record Renewals(
         }
     }
 
-    /** Returns a copy that starts at the given time of the run. */
+    /** Creates renewals that start at the given time, whether or not the cluster serves by then. */
+    public Renewals(
+            Duration period,
+            Duration deadline,
+            @Nullable Duration timeout,
+            Duration start,
+            @Nullable Duration stop,
+            @Nullable Workload load) {
+        this(period, deadline, timeout, start, stop, load, UnsetFields.NONE);
+    }
+
+    /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public Renewals startingAt(Duration time) {
         return new Renewals(period, deadline, timeout, time, stop, load);
     }
 
     /** Returns a copy that stops renewing at the given time of the run. */
     public Renewals until(Duration time) {
-        return new Renewals(period, deadline, timeout, start, time, load);
+        return new Renewals(period, deadline, timeout, start, time, load, unset);
     }
 
     /** Returns a copy whose holders wait at most this long for one attempt. */
     public Renewals withTimeout(Duration limit) {
-        return new Renewals(period, deadline, limit, start, stop, load);
+        return new Renewals(period, deadline, limit, start, stop, load, unset);
     }
 
     /** Returns a copy whose clients also run another workload. */
     public Renewals withLoad(Workload other) {
-        return new Renewals(period, deadline, timeout, start, stop, other);
+        return new Renewals(period, deadline, timeout, start, stop, other, unset);
     }
 
     /** Returns the load that runs in addition to the renewals of a workload, or else the workload itself. */
@@ -109,7 +132,13 @@ public record Renewals(
     @Internal
     @Override
     public boolean awaitsCluster() {
-        return load != null && load.awaitsCluster();
+        return load == null ? unset.contains(Workloads.START) : load.awaitsCluster();
+    }
+
+    /** Returns whether the holders wait for the cluster: neither the renewals nor the other load set a start. */
+    @Internal
+    public boolean holdersAwaitCluster() {
+        return unset.contains(Workloads.START) && awaitsCluster();
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.lockstep.workload;
 
+import dev.lockstep.data.Automatic;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NamedText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,13 +28,16 @@ import org.jspecify.annotations.Nullable;
  * @param operations the mix that supplies the fields missing from the trace
  * @param spreadOver the resolution of coarse timestamps: operations with the same time are evenly spaced over this
  *     interval, or up to the next timestamp if that is earlier; null to invoke them at once
+ * @param unset internal: whether {@code start} is {@code auto}
  */
 public record Trace(
         String csv,
-        Duration start,
+        @Automatic Duration start,
         @Nullable Duration stop,
         OperationMix operations,
-        @Nullable Duration spreadOver) implements Workload {
+        @Nullable Duration spreadOver,
+        @Internal UnsetFields unset)
+        implements Workload {
 
     private static final String SOURCE = "lines of the scenario";
     private static final String COLUMN = "at_s";
@@ -41,9 +46,15 @@ public record Trace(
      */
     private static final int RARE_TIES = 100;
 
-    /** Returns the defaults for the fields other than {@code csv}: the default mix, starting at 1 s. */
+    /** Returns the defaults for the fields other than {@code csv}: the default mix, once the cluster serves. */
     public static Trace defaults() {
-        return new Trace(COLUMN + "\n0\n", Duration.ofSeconds(1), null, OperationMix.defaults());
+        return new Trace(
+                COLUMN + "\n0\n",
+                Duration.ofSeconds(1),
+                null,
+                OperationMix.defaults(),
+                null,
+                UnsetFields.automatic(Workloads.START));
     }
 
     /** Reads the file if {@code csv} names one, and validates the rows and the time window. */
@@ -56,6 +67,16 @@ public record Trace(
         }
     }
 
+    /** Creates a trace that starts at the given time, whether or not the cluster serves by then. */
+    public Trace(
+            String csv,
+            Duration start,
+            @Nullable Duration stop,
+            OperationMix operations,
+            @Nullable Duration spreadOver) {
+        this(csv, start, stop, operations, spreadOver, UnsetFields.NONE);
+    }
+
     /** Creates a trace whose operations are invoked exactly at their timestamps. */
     public Trace(String csv, Duration start, @Nullable Duration stop, OperationMix operations) {
         this(csv, start, stop, operations, null);
@@ -63,22 +84,28 @@ public record Trace(
 
     /** Returns a copy that spaces operations with the same timestamp evenly over {@code interval}. */
     public Trace spreadingOver(Duration interval) {
-        return new Trace(csv, start, stop, operations, interval);
+        return new Trace(csv, start, stop, operations, interval, unset);
     }
 
-    /** Returns a copy that starts at the given time of the run. */
+    /** Returns a copy that starts at the given time of the run, whether or not the cluster serves by then. */
     public Trace startingAt(Duration time) {
         return new Trace(csv, time, stop, operations, spreadOver);
     }
 
     /** Returns a copy that stops invoking operations at the given time of the run. */
     public Trace until(Duration time) {
-        return new Trace(csv, start, time, operations, spreadOver);
+        return new Trace(csv, start, time, operations, spreadOver, unset);
     }
 
     /** Returns a copy with the given operation mix, such as {@link Workloads#uniformKeys}. */
     public Trace withOperations(OperationMix mix) {
-        return new Trace(csv, start, stop, mix, spreadOver);
+        return new Trace(csv, start, stop, mix, spreadOver, unset);
+    }
+
+    @Internal
+    @Override
+    public boolean awaitsCluster() {
+        return unset.contains(Workloads.START);
     }
 
     @Override
@@ -150,7 +177,7 @@ public record Trace(
         return scheduled().rows();
     }
 
-    private TraceLines scheduled() {
+    TraceLines scheduled() {
         return spreadOver == null ? lines() : lines().spreadOver(spreadOver.toNanos());
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Workload permits OpenLoop, ClosedLoop, Trace, Phases, Script, Renewals {
 
     /**
-     * Returns the time of the run at which clients start invoking operations. A loop that sets none starts at 1 s, but
+     * Returns the time of the run at which clients start invoking operations. A load that sets none starts at 1 s, but
      * invokes one operation at a time until the cluster has served one.
      */
     Duration start();

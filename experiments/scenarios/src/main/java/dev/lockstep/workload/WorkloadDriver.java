@@ -127,7 +127,7 @@ public final class WorkloadDriver implements Observer, PartitionedObserver {
     }
 
     /**
-     * Holds the loops that set no start until their group has served a request. Called before {@link #start}.
+     * Holds the loads that set no start until their group has served a request. Called before {@link #start}.
      *
      * @param releaseNanos maps the time of a group's first request to the time at which its load starts even without a success
      */

@@ -68,7 +68,8 @@ public final class Workloads {
 
     /** Returns a workload in which each client renews a lease every {@code period}, within {@code deadline}. */
     public static Renewals renewals(Duration period, Duration deadline) {
-        return new Renewals(period, deadline, null, Renewals.defaults().start(), null, null);
+        Renewals usual = Renewals.defaults();
+        return new Renewals(period, deadline, null, usual.start(), null, null, usual.unset());
     }
 
     /** Returns a sequence of workloads. Each must stop before the next one starts. */
@@ -115,11 +116,11 @@ public final class Workloads {
         });
     }
 
-    /** Returns a workload whose loops start at their time, without waiting for the cluster. */
+    /** Returns a workload whose parts start at their time, without waiting for the cluster. */
     @Internal
     public static Workload withFixedStart(Workload workload) {
         return mapParts(
-                workload,
+                workload instanceof Renewals renewals ? renewals.startingAt(renewals.start()) : workload,
                 part -> part.awaitsCluster() ? (Workload) RecordCopy.with((Record) part, START, part.start()) : part);
     }
 

@@ -8,8 +8,11 @@ import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A load without a start waits for the cluster. Here the first election ends between 4.0 and 4.1 s. */
@@ -63,6 +66,62 @@ class AwaitedClusterTest {
             })
     void aClusterThatDoesNotServeGetsOneRequestEachSecond(String changes) {
         assertThat(run(changes.split("; ")).operations().invoked()).isEqualTo(3);
+    }
+
+    /** Returns a trace with a put every 5 ms. */
+    private static String trace(int rows) {
+        return IntStream.range(0, rows)
+                .mapToObj(row -> row * 5 + ",put\\n")
+                .collect(Collectors.joining("", "workload={trace: {csv: \"at_ms,kind\\n", "\"}}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 1", "100, 1", "1000, 2"})
+    void aTraceIsDelayedAndKeepsItsRowsAndItsRate(int rows, int groups) {
+        RunResult result = run(trace(rows), "groups=" + groups, "nodes=" + groups);
+
+        assertThat(result.operations().invoked()).isEqualTo(rows);
+        assertThat(result.window().wholeRun()).isFalse();
+        assertThat(metric(result, "latencyMaxMillis")).isLessThan(10);
+        assertThat(metric(result, "operationsPerSecond")).isCloseTo(200, withinPercentage(2));
+        assertThat(metric(result, "messagesPerOperation")).isPositive();
+        assertThat(result.caveats()).extracting(RunNote::kind).containsExactly(RunNote.Kind.LONG_STARTUP);
+    }
+
+    @Test
+    void rowsThatTheWaitMovesPastTheEndAreCounted() {
+        RunResult result = run(trace(2_000));
+
+        assertThat(result.caveats())
+                .contains(new RunNote(
+                        RunNote.Kind.TRACE_CUT,
+                        "",
+                        2_000.0 - result.operations().invoked()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"workload.trace.start=1s", "runtimeRevision=6"})
+    void aTraceWithAStartOrOfAnOlderRevisionIsNotDelayed(String change) {
+        assertThat(run(trace(2_000), change).operations().invoked()).isEqualTo(2_000);
+    }
+
+    @Test
+    void theStartUpExpiresNoLeaseUnlessTheRenewalsHaveAStart() {
+        String renewals = "workload={renewals: {period: 1s, deadline: 2s}}";
+
+        assertThat(metric(run(renewals), "longestRenewalSeconds")).isBetween(0.004, 0.5);
+        assertThat(metric(run(renewals), "leaseExpiries")).isZero();
+        assertThat(metric(run(renewals, "workload.renewals.start=1s"), "leaseExpiries"))
+                .isEqualTo(4);
+        assertThat(metric(run(renewals, "runtimeRevision=6"), "leaseExpiries")).isEqualTo(4);
+    }
+
+    @Test
+    void renewalsThatWaitStillExpireIfAFaultProlongsTheStartUp() {
+        RunResult result =
+                run("workload={renewals: {period: 1s, deadline: 2s}}", "faults=[{crash: {at: 2s, nodes: 0}}]");
+
+        assertThat(metric(result, "leaseExpiries")).isEqualTo(4);
     }
 
     @ParameterizedTest

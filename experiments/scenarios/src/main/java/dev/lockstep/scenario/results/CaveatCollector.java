@@ -95,6 +95,9 @@ final class CaveatCollector {
             caveats.add(
                     new RunNote(window.includesStartup() ? Kind.STARTUP_IN_WINDOW : Kind.LONG_STARTUP, "", startup));
         }
+        if (measurements.window().cutRows() > 0) {
+            caveats.add(new RunNote(Kind.TRACE_CUT, "", measurements.window().cutRows()));
+        }
         if (!window.wholeRun()) {
             faultsOutside(window, faults).ifPresent(caveats::add);
             long backlog = measurements.window().drainedBacklog();

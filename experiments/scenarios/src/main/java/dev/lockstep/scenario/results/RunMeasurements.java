@@ -105,7 +105,7 @@ public final class RunMeasurements {
             measures.add(decisionLog);
         }
         if (scenario.workload() instanceof Renewals renewals) {
-            measures.add(new LeaseMeasure(renewals, cluster, loadEnd, availability));
+            measures.add(new LeaseMeasure(renewals, cluster, loadEnd, availability, clientMeasure.bounds()));
         }
     }
 

@@ -205,6 +205,10 @@ public final class WindowCollector {
         return new AccessLatency(requests);
     }
 
+    int cutRows() {
+        return bounds.cutRows();
+    }
+
     long drainedBacklog() {
         return requests.drainedBacklog();
     }
