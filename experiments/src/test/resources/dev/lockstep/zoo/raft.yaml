@@ -151,7 +151,7 @@ mutants:
         replace: if (isSilentSince(overdue.sentNanos)) {
         by: if (lastResponseNanos < 0) {
       - in: raft/client/RequestChannel
-        replace: silenceDeadlineNanos = lastResponseNanos + timeoutNanos + searchNanos;
+        replace: silenceDeadlineNanos = lastResponseNanos + timeoutNanos + setup.searchNanos;
         by: silenceDeadlineNanos = Long.MAX_VALUE;
   # replication
   - name: commits-older-terms-by-counting

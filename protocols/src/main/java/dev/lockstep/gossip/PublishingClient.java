@@ -7,7 +7,6 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Purpose;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.ClientEvent.Failed;
@@ -93,9 +92,7 @@ public final class PublishingClient implements Node {
 
     @Override
     public void start(NodeContext context) {
-        if (RuntimeFeature.SHARED_FAILOVER.isIn(context)) {
-            context.emit(new ConnectionNotice.Subscribed());
-        }
+        failover(context).subscribe(context::emit);
     }
 
     @Override
@@ -142,9 +139,7 @@ public final class PublishingClient implements Node {
         }
         abandonOldItems(context);
         List<Pending> due = dueItems(context);
-        if (RuntimeFeature.SHARED_FAILOVER.isIn(context)) {
-            suspectSilentNodes(context, due);
-        }
+        suspectSilentNodes(context, due);
         due.forEach(item -> sendToRandomNode(context, item.publish, item.invokedNanos));
         silentRounds++;
         if (!pending.isEmpty()) {
@@ -208,7 +203,7 @@ public final class PublishingClient implements Node {
 
     private Failover failover(NodeContext context) {
         if (failover == null) {
-            failover = Failover.of(cluster, context.id(), 0);
+            failover = Failover.of(cluster, context, 0);
         }
         return failover;
     }

@@ -1,7 +1,9 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeFeature;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +19,7 @@ import java.util.function.IntSupplier;
  * connection. The client stays with its server while that is usable, and prefers its home, and then its region.
  */
 @Internal
-public final class Failover {
+public sealed class Failover permits LegacyFailover {
 
     /** The result of a choice if no server is usable. */
     public static final int NONE = -1;
@@ -54,13 +56,19 @@ public final class Failover {
     }
 
     /** Returns the state of a client that may use any replica. Its home is in its region, or else {@code fallback}. */
-    public static Failover of(Cluster cluster, int client, int fallback) {
+    public static Failover of(Cluster cluster, NodeContext context, int fallback) {
         LocalReplicas local = cluster.places().localReplicas();
-        return new Failover(
-                cluster.replicas(),
-                local.homeOf(client, any -> true, fallback),
-                any -> true,
-                replica -> local.isLocal(client, replica));
+        int client = context.id();
+        int home = local.homeOf(client, any -> true, fallback);
+        IntPredicate isLocal = replica -> local.isLocal(client, replica);
+        return RuntimeFeature.SHARED_FAILOVER.isIn(context)
+                ? new Failover(cluster.replicas(), home, any -> true, isLocal)
+                : new LegacyFailover(cluster.replicas(), home, isLocal);
+    }
+
+    /** Requests the notices for {@link #onReconnection}, through the {@code emit} of the client. */
+    public void subscribe(Consumer<ProtocolEvent> events) {
+        events.accept(new ConnectionNotice.Subscribed());
     }
 
     /** Returns the server that gets the next request: the presumed leader, or the replica in use. */

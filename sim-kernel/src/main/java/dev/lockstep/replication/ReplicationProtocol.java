@@ -137,7 +137,7 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
             return Hosting.node(
                     services -> new Client(services, policy, new LegacyRouting(cluster.replicas(), id, false)));
         }
-        Failover failover = Failover.of(cluster, id, id % cluster.replicas());
+        Failover failover = Failover.of(cluster, context, id % cluster.replicas());
         return Hosting.node(services ->
                 new Client(services, policy, new SharedRouting(services, failover, electionTimeout(options))));
     }

@@ -22,7 +22,7 @@ final class SharedRouting implements Routing {
         this.services = services;
         this.failover = failover;
         this.electionTimeout = electionTimeout;
-        services.emit(new ConnectionNotice.Subscribed());
+        failover.subscribe(services::emit);
     }
 
     @Override

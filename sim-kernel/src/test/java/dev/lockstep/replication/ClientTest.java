@@ -8,7 +8,6 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
@@ -30,7 +29,7 @@ class ClientTest {
     private final Node client = Hosting.node(services -> new Client(
             services,
             new Client.Policy(SECOND, false, false, 10),
-            new SharedRouting(services, Failover.of(new Cluster(3, 1), 3, 0), SECOND)));
+            new SharedRouting(services, new Failover(3, 0, any -> true, any -> false), SECOND)));
 
     @BeforeEach
     void start() {

@@ -12,7 +12,6 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Purpose;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent.Abandoned;
 import dev.lockstep.protocol.ClientEvent.Failed;
@@ -46,9 +45,6 @@ final class AntiEntropyClient implements Node {
     private final RequestWindow window;
     private final Failover failover;
 
-    /** Before revision 7, a client forgets which replicas have failed, and so never returns. */
-    private final boolean isLegacy;
-
     /** The number of retries in the current period, which lasts one timeout. */
     private int retries;
 
@@ -67,16 +63,15 @@ final class AntiEntropyClient implements Node {
         this.timeoutNanos = options.answerTimeout().toNanos();
         this.replicas = cluster.replicas();
         this.failsOver = failsOver;
-        this.failover = Failover.of(cluster, context.id(), (context.id() - replicas) % replicas);
-        this.isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(context);
+        this.failover = Failover.of(cluster, context, (context.id() - replicas) % replicas);
         this.allowance = Allowance.of(context, cluster);
         this.window = new RequestWindow(allowance, timeoutNanos);
     }
 
     @Override
     public void start(NodeContext context) {
-        if (failsOver && !isLegacy) {
-            context.emit(new ConnectionNotice.Subscribed());
+        if (failsOver) {
+            failover.subscribe(context::emit);
         }
     }
 
@@ -142,9 +137,7 @@ final class AntiEntropyClient implements Node {
         window.enforce();
         int before = failover.server();
         if (failsOver) {
-            if (!isLegacy) {
-                failover.onTimeout(expired.replica, timeoutNanos, context::emit);
-            }
+            failover.onTimeout(expired.replica, timeoutNanos, context::emit);
             leave(context, expired.replica);
         }
         check(failsOver || failover.server() == before, "a client without failover stays with its replica");

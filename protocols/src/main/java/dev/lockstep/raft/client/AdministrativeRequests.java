@@ -11,7 +11,6 @@ import dev.lockstep.raft.ClientMessage.ActionReply;
 import dev.lockstep.raft.ClientMessage.ActionRequest;
 import dev.lockstep.raft.ClientMessage.ActionUnderWay;
 import dev.lockstep.raft.RaftAction;
-import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.RaftTimer;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,23 +29,16 @@ final class AdministrativeRequests {
 
     private final ClientSetup setup;
     private final Failover failover;
-    private final long retryNanos;
 
-    /** The wait before a poll, and then for its reply. Since revision 7, both together take one retry timeout. */
+    /** The wait before a poll, and then for its reply. Both together take one retry timeout. */
     private final long pollNanos;
 
-    private final long searchNanos;
-    private final long giveUpNanos;
     private final List<PendingAction> pendingActions = new ArrayList<>();
 
-    AdministrativeRequests(ClientSetup setup) {
-        RaftOptions options = setup.options();
+    AdministrativeRequests(ClientSetup setup, long pollNanos) {
         this.setup = setup;
-        failover = setup.failover();
-        retryNanos = options.retryTimeout().toNanos();
-        pollNanos = setup.isLegacy() ? retryNanos : (retryNanos + 1) / 2;
-        searchNanos = options.searchInterval().toNanos();
-        giveUpNanos = options.giveUpAfter().toNanos();
+        this.pollNanos = pollNanos;
+        failover = setup.failover;
     }
 
     /** Starts an action by sending it to server {@code first}. */
@@ -56,7 +48,7 @@ final class AdministrativeRequests {
                     new PendingAction(new ActionRequest(request.requestId(), action), context.monotonicNanos());
             pendingActions.add(pending);
             pending.search.begin(context, first);
-            send(context, pending, first, retryNanos);
+            send(context, pending, first, setup.retryNanos);
             pending.trustsTarget = true;
             setTimer(context);
         } else {
@@ -82,7 +74,7 @@ final class AdministrativeRequests {
             pending.deadlineNanos = pending.lastProgressNanos + pollNanos;
             pending.trustsTarget = true;
             pending.search.found();
-            if (!setup.options().requests().forwarding() && !failover.isUsable(failover.server())) {
+            if (!setup.options.requests().forwarding() && !failover.isUsable(failover.server())) {
                 failover.use(from);
             }
         } else if (reply instanceof ActionElsewhere rejection && (from == pending.target || !pending.isInProgress)) {
@@ -107,7 +99,7 @@ final class AdministrativeRequests {
     void onTimeout(NodeContext context) {
         long now = context.monotonicNanos();
         for (PendingAction pending : List.copyOf(pendingActions)) {
-            if (giveUpNanos > 0 && now - pending.lastProgressNanos >= giveUpNanos) {
+            if (setup.giveUpNanos > 0 && now - pending.lastProgressNanos >= setup.giveUpNanos) {
                 end(
                         context,
                         pending,
@@ -129,8 +121,8 @@ final class AdministrativeRequests {
             pending.deadlineNanos = pending.nextProbeNanos;
             return true;
         }
-        if (nowNanos - pending.lastProgressNanos > retryNanos) {
-            pending.nextProbeNanos = nowNanos + Math.min(retryNanos, pendingActions.size() * searchNanos);
+        if (nowNanos - pending.lastProgressNanos > setup.retryNanos) {
+            pending.nextProbeNanos = nowNanos + Math.min(setup.retryNanos, pendingActions.size() * setup.searchNanos);
         }
         return false;
     }
@@ -153,7 +145,7 @@ final class AdministrativeRequests {
     private void probeNext(NodeContext context, PendingAction pending) {
         pending.isInProgress = false;
         pending.trustsTarget = false;
-        send(context, pending, pending.search.next(), searchNanos);
+        send(context, pending, pending.search.next(), setup.searchNanos);
     }
 
     private void onRedirect(NodeContext context, PendingAction pending, ActionElsewhere rejection) {
@@ -161,9 +153,9 @@ final class AdministrativeRequests {
         pending.trustsTarget = false;
         long now = context.monotonicNanos();
         if (pending.search.shouldFollow(rejection.term(), rejection.leaderHint(), now)) {
-            send(context, pending, rejection.leaderHint(), searchNanos);
+            send(context, pending, rejection.leaderHint(), setup.searchNanos);
         } else {
-            pending.deadlineNanos = Math.min(pending.deadlineNanos, now + searchNanos);
+            pending.deadlineNanos = Math.min(pending.deadlineNanos, now + setup.searchNanos);
         }
     }
 
@@ -191,8 +183,8 @@ final class AdministrativeRequests {
         long deadline = Long.MAX_VALUE;
         for (PendingAction pending : pendingActions) {
             deadline = Math.min(deadline, pending.deadlineNanos);
-            if (giveUpNanos > 0) {
-                deadline = Math.min(deadline, pending.lastProgressNanos + giveUpNanos);
+            if (setup.giveUpNanos > 0) {
+                deadline = Math.min(deadline, pending.lastProgressNanos + setup.giveUpNanos);
             }
         }
         if (deadline < Long.MAX_VALUE) {
@@ -206,7 +198,7 @@ final class AdministrativeRequests {
     private final class PendingAction {
 
         final ActionRequest request;
-        final LeaderSearch search = new LeaderSearch(setup.servers(), retryNanos);
+        final LeaderSearch search = new LeaderSearch(setup.servers(), setup.retryNanos);
         int target;
 
         /** When the action started, or when the leader last reported it in progress. */

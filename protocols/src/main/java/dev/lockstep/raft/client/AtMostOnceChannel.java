@@ -9,7 +9,6 @@ import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.ClientMessage.ReadinessCheck;
 import dev.lockstep.raft.RaftMessage;
-import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.RaftPurpose;
 import dev.lockstep.raft.RaftTimer;
 import dev.lockstep.raft.RequestOptions;
@@ -24,7 +23,7 @@ import java.util.function.IntSupplier;
  * silent for the whole lifetime of an operation. It avoids such a member until no other is left, and returns to
  * its home member once that passes a readiness check.
  */
-final class AtMostOnceChannel extends ClientChannel {
+sealed class AtMostOnceChannel extends ClientChannel permits LegacyClientSetup.AtMostOnce {
 
     private final int home;
     private final long lifetimeNanos;
@@ -40,12 +39,10 @@ final class AtMostOnceChannel extends ClientChannel {
 
     AtMostOnceChannel(ClientSetup setup, RaftTimer timer, RequestFactory requests) {
         super(setup, timer, requests);
-        RaftOptions options = setup.options();
         home = failover.home();
         // The margin lets a member that is up report its own timeout first.
-        long limitNanos = options.requests().timeout().toNanos() + retryNanos;
-        long giveUpNanos = options.giveUpAfter().toNanos();
-        lifetimeNanos = giveUpNanos > 0 ? Math.min(giveUpNanos, limitNanos) : limitNanos;
+        long limitNanos = setup.options.requests().timeout().toNanos() + setup.retryNanos;
+        lifetimeNanos = setup.giveUpNanos > 0 ? Math.min(setup.giveUpNanos, limitNanos) : limitNanos;
     }
 
     @Override
@@ -69,13 +66,19 @@ final class AtMostOnceChannel extends ClientChannel {
     @Override
     void add(NodeContext context, Invoke invoke) {
         send(context, pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos()));
-        if (isOpening && pending.size() == 1 && !setup.isLegacy()) {
-            handshakeTarget = target();
-            nextAttemptNanos = handshakes.earliestRepeatNanos();
-            setTimer(context);
-        } else if (!timerSet) {
+        if (isOpening && pending.size() == 1) {
+            wake(context);
+        }
+        if (!timerSet) {
             setTimer(context);
         }
+    }
+
+    /** Brings forward the handshake that an idle channel has put off. */
+    void wake(NodeContext context) {
+        handshakeTarget = target();
+        nextAttemptNanos = handshakes.earliestRepeatNanos();
+        setTimer(context);
     }
 
     @Override
@@ -176,13 +179,17 @@ final class AtMostOnceChannel extends ClientChannel {
         }
     }
 
-    /** Chooses a usable server at random, so that the clients of a lost member spread over the others. */
+    /** Samples a usable server, so that the clients of a lost member spread over the others. */
+    int sample(IntSupplier random) {
+        return failover.sample(random);
+    }
+
     private void chooseTarget(NodeContext context) {
         IntSupplier random = () -> (int) context.drawBetween(RaftPurpose.SEARCH_ORDER, 0, setup.servers());
-        int server = failover.nearest(setup.isLegacy() ? random.getAsInt() : failover.sample(random));
+        int server = failover.nearest(sample(random));
         isDisconnected = server == Failover.NONE;
         if (isDisconnected) {
-            nextAttemptNanos = context.monotonicNanos() + retryNanos;
+            nextAttemptNanos = context.monotonicNanos() + setup.retryNanos;
         } else {
             failover.use(server);
         }
@@ -196,7 +203,7 @@ final class AtMostOnceChannel extends ClientChannel {
         }
         do {
             handshakeTarget = (handshakeTarget + 1) % setup.servers();
-        } while (!setup.options().isEndpoint(handshakeTarget));
+        } while (!setup.options.isEndpoint(handshakeTarget));
         nextAttemptNanos = handshakes.onSent(context, pending.isEmpty());
     }
 
@@ -221,7 +228,7 @@ final class AtMostOnceChannel extends ClientChannel {
         operation.server = target;
         context.send(target, requests.request(operation, pending.firstUnanswered()));
         if (target != home && !failover.isClosed(home) && now >= nextCheckNanos) {
-            nextCheckNanos = now + retryNanos;
+            nextCheckNanos = now + setup.retryNanos;
             context.send(home, new ReadinessCheck(timer == RaftTimer.READ_RETRY));
         }
     }

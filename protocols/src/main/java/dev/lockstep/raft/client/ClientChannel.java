@@ -32,7 +32,6 @@ abstract sealed class ClientChannel permits RequestChannel, AtMostOnceChannel {
     final RequestFactory requests;
     final RaftTimer timer;
     final HandshakeBackoff handshakes;
-    final long retryNanos;
 
     PendingOperations pending = new PendingOperations();
     long lastResponseNanos;
@@ -42,9 +41,8 @@ abstract sealed class ClientChannel permits RequestChannel, AtMostOnceChannel {
         this.setup = setup;
         this.requests = requests;
         this.timer = timer;
-        failover = setup.failover();
+        failover = setup.failover;
         handshakes = new HandshakeBackoff(setup);
-        retryNanos = setup.options().retryTimeout().toNanos();
     }
 
     /** Sets the server to try first. */

@@ -1,7 +1,6 @@
 package dev.lockstep.raft.client;
 
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.RaftPurpose;
 
 /**
@@ -13,24 +12,12 @@ import dev.lockstep.raft.RaftPurpose;
  */
 final class HandshakeBackoff {
 
-    private final boolean isLegacy;
-    private final long searchNanos;
-    private final long retryNanos;
-    private final long maxWhileBusyNanos;
+    private final ClientSetup setup;
     private long beganNanos;
     private long sentNanos;
 
     HandshakeBackoff(ClientSetup setup) {
-        RaftOptions options = setup.options();
-        isLegacy = setup.isLegacy();
-        searchNanos = options.searchInterval().toNanos();
-        retryNanos = options.retryTimeout().toNanos();
-        long requestNanos = Math.max(retryNanos, options.requests().maxBackoff().toNanos());
-        maxWhileBusyNanos = options.requests().forwarding()
-                ? (long) Math.min(
-                        (double) requestNanos,
-                        (double) searchNanos * setup.cluster().clients())
-                : searchNanos;
+        this.setup = setup;
     }
 
     void begin(NodeContext context) {
@@ -41,16 +28,16 @@ final class HandshakeBackoff {
     long onSent(NodeContext context, boolean isIdle) {
         sentNanos = context.monotonicNanos();
         long ceilingNanos =
-                Math.min(Math.max(retryNanos, sentNanos - beganNanos), isIdle ? Long.MAX_VALUE : maxWhileBusyNanos);
-        return isLegacy || ceilingNanos <= searchNanos
+                Math.min(Math.max(setup.retryNanos, sentNanos - beganNanos), setup.maxHandshakeWaitNanos(isIdle));
+        return ceilingNanos <= setup.searchNanos
                 ? earliestRepeatNanos()
                 : sentNanos
                         + context.drawBetween(
-                                RaftPurpose.BACKOFF, Math.max(searchNanos, ceilingNanos / 2), ceilingNanos);
+                                RaftPurpose.BACKOFF, Math.max(setup.searchNanos, ceilingNanos / 2), ceilingNanos);
     }
 
     /** Returns when to repeat the handshake of an idle client that has just been given an operation. */
     long earliestRepeatNanos() {
-        return sentNanos + searchNanos;
+        return sentNanos + setup.searchNanos;
     }
 }

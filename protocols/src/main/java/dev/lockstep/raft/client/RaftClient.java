@@ -2,11 +2,9 @@ package dev.lockstep.raft.client;
 
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
-import dev.lockstep.flow.Allowance;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.ClientEvent;
@@ -14,7 +12,6 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
-import dev.lockstep.protocol.LocalReplicas;
 import dev.lockstep.raft.ClientMessage.ActionReply;
 import dev.lockstep.raft.ClientMessage.Answer;
 import dev.lockstep.raft.ClientMessage.ClientReply;
@@ -63,8 +60,7 @@ public final class RaftClient implements Node {
     private final ClientChannel reads;
     private final AdministrativeRequests administration;
     private final SessionOptions sessions;
-    private final Failover failover;
-    private final boolean isLegacy;
+    private final ClientSetup setup;
 
     /** The member that this client is attached to, or {@link RaftMessage#NOBODY}. */
     private final int member;
@@ -87,16 +83,14 @@ public final class RaftClient implements Node {
         readMode = options.reads().mode();
         member = options.requests().forwarding() ? homeServer(options, cluster, id, id - servers) : NOBODY;
 
-        isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(context);
-        failover = newFailover(cluster);
-
-        commands = channel(setup(cluster), member, context, RaftTimer.RETRY, new Commands());
+        setup = ClientSetup.of(options, cluster, Math.max(0, member), context);
+        commands = setup.newChannel(context, member, RaftTimer.RETRY, new Commands());
         int home = member == NOBODY && readMode.isAtAnyServer() ? homeServer(options, cluster, id, id) : member;
-        reads = channel(setup(cluster), home, context, RaftTimer.READ_RETRY, new ReadRequests());
+        reads = setup.newChannel(context, home, RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
         }
-        administration = new AdministrativeRequests(setup(cluster));
+        administration = setup.newAdministration();
         sessions = options.sessions();
     }
 
@@ -107,27 +101,9 @@ public final class RaftClient implements Node {
                 .homeOf(client, options::isEndpoint, options.endpoint(n, cluster.replicas()));
     }
 
-    private Failover newFailover(Cluster cluster) {
-        LocalReplicas local = isLegacy ? LocalReplicas.NONE : cluster.places().localReplicas();
-        return new Failover(servers, Math.max(0, member), options::isEndpoint, server -> local.isLocal(id, server));
-    }
-
-    private ClientSetup setup(Cluster cluster) {
-        return new ClientSetup(options, cluster, isLegacy ? newFailover(cluster) : failover, isLegacy);
-    }
-
-    private ClientChannel channel(
-            ClientSetup setup, int home, NodeContext context, RaftTimer timer, ClientChannel.RequestFactory requests) {
-        return options.requests().atMostOnce()
-                ? new AtMostOnceChannel(setup, timer, requests)
-                : new RequestChannel(setup, home, Allowance.of(context, setup.cluster()), timer, requests);
-    }
-
     @Override
     public void start(NodeContext context) {
-        if (!isLegacy || options.requests().atMostOnce()) {
-            context.emit(new ConnectionNotice.Subscribed());
-        }
+        setup.subscribe(context);
         nonce = context.draw(RaftPurpose.CLIENT_NONCE);
         readNonce = nonce;
         int first = member != NOBODY
@@ -138,7 +114,7 @@ public final class RaftClient implements Node {
                                 0,
                                 servers - options.witnesses().size()),
                         servers);
-        failover.use(first);
+        setup.failover.use(first);
         commands.startWith(first);
         if (!readMode.isAtAnyServer()) {
             reads.startWith(first);

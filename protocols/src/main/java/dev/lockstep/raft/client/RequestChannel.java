@@ -6,7 +6,6 @@ import static dev.lockstep.raft.RaftMessage.NOBODY;
 import dev.lockstep.flow.Allowance;
 import dev.lockstep.flow.RequestWindow;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ConnectionNotice;
 import dev.lockstep.protocol.Failover;
 import dev.lockstep.protocol.Invoke;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The channels of a client share a {@link Failover}. A channel does not wait for a server that has exited or that
  * another has found silent, and it moves to the server that another has found.
  */
-final class RequestChannel extends ClientChannel {
+sealed class RequestChannel extends ClientChannel permits LegacyClientSetup.Retrying {
 
     private final LeaderSearch search;
     private final int home;
@@ -45,8 +44,6 @@ final class RequestChannel extends ClientChannel {
     private final Backoff backoff;
     private final Allowance allowance;
     private final RequestWindow window;
-    private final long searchNanos;
-    private final long giveUpNanos;
 
     private int target;
 
@@ -72,19 +69,18 @@ final class RequestChannel extends ClientChannel {
     private long triedHomeNanos;
 
     /** Creates a channel to server {@code home}, or to the leader if that is {@link RaftMessage#NOBODY}. */
-    RequestChannel(ClientSetup setup, int home, Allowance allowance, RaftTimer timer, RequestFactory requests) {
+    RequestChannel(ClientSetup setup, int home, NodeContext context, RaftTimer timer, RequestFactory requests) {
         super(setup, timer, requests);
-        RaftOptions options = setup.options();
+        RaftOptions options = setup.options;
         this.home = home;
-        this.allowance = allowance;
+        allowance = Allowance.of(context, setup.cluster);
         sharesServer = home == NOBODY || options.requests().forwarding();
         sharedServer = failover.server();
         backoff = new Backoff(options);
         window = new RequestWindow(
-                allowance, Math.min(retryNanos, options.electionTimeoutMin().toNanos()));
-        search = new LeaderSearch(setup.servers(), retryNanos);
-        searchNanos = options.searchInterval().toNanos();
-        giveUpNanos = options.giveUpAfter().toNanos();
+                allowance,
+                Math.min(setup.retryNanos, options.electionTimeoutMin().toNanos()));
+        search = new LeaderSearch(setup.servers(), setup.retryNanos);
     }
 
     @Override
@@ -110,7 +106,7 @@ final class RequestChannel extends ClientChannel {
     void add(NodeContext context, Invoke invoke) {
         pending.add(invoke.operationId(), invoke.operation(), context.monotonicNanos());
         allowance.recordRequest(invoke.operation().sizeBytes());
-        if (pending.size() == 1 && !setup.isLegacy()) {
+        if (pending.size() == 1) {
             wake(context);
         }
         sendDeferred(context);
@@ -120,7 +116,7 @@ final class RequestChannel extends ClientChannel {
     }
 
     /** Catches up with what an idle channel has put off: its handshake, or the search for a usable server. */
-    private void wake(NodeContext context) {
+    void wake(NodeContext context) {
         if (!searching && !failover.isUsable(target)) {
             startSearch(context);
             probeNext(context);
@@ -194,7 +190,7 @@ final class RequestChannel extends ClientChannel {
      */
     @Override
     void onLateResponse(NodeContext context, int from) {
-        if (searching && giveUpNanos > 0 && !pending.isEmpty()) {
+        if (searching && setup.giveUpNanos > 0 && !pending.isEmpty()) {
             onServerFound(context, from);
         }
     }
@@ -211,7 +207,7 @@ final class RequestChannel extends ClientChannel {
         search.found();
         if (searching) {
             searching = false;
-            switchTo(context, setup.options().isEndpoint(server) ? server : target);
+            switchTo(context, setup.options.isEndpoint(server) ? server : target);
         } else if (server == home) {
             target = home;
             loadedServer = home;
@@ -240,7 +236,7 @@ final class RequestChannel extends ClientChannel {
             }
         } else if (!searching) {
             startSearch(context);
-            searchDeadlineNanos = context.monotonicNanos() + searchNanos;
+            searchDeadlineNanos = context.monotonicNanos() + setup.searchNanos;
             setTimer(context);
         }
     }
@@ -280,19 +276,20 @@ final class RequestChannel extends ClientChannel {
         long now = context.monotonicNanos();
         Pending oldest = pending.oldest();
         boolean isSilent = false;
-        while (giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= giveUpNanos) {
+        while (setup.giveUpNanos > 0 && oldest != null && now - oldest.invokedNanos >= setup.giveUpNanos) {
             isSilent |= oldest.isInFlight && lastResponseNanos < oldest.sentNanos;
             abandon(context, oldest, "no answer in time");
             window.suspend();
             oldest = pending.oldest();
         }
-        // Operations that expire before their retry would otherwise never start a search.
-        if (isSilent
-                && !searching
-                && giveUpNanos <= backoff.timeoutNanos()
-                && RuntimeFeature.SIZED_FLOW_CONTROL.isIn(context)) {
+        if (isSilent && !searching && givesUpBeforeRetry(context)) {
             leaveSilentTarget(context);
         }
+    }
+
+    /** Operations that expire before their retry must start a search themselves. */
+    boolean givesUpBeforeRetry(NodeContext context) {
+        return setup.giveUpNanos <= backoff.timeoutNanos();
     }
 
     private void retryOverdue(NodeContext context) {
@@ -320,18 +317,16 @@ final class RequestChannel extends ClientChannel {
     }
 
     /** A closed loop sends its next operation at the very time of the last response. */
-    private boolean isSilentSince(long sentNanos) {
-        return setup.isLegacy() ? lastResponseNanos < sentNanos : lastResponseNanos <= sentNanos;
+    boolean isSilentSince(long sentNanos) {
+        return lastResponseNanos <= sentNanos;
     }
 
     /**
      * A server may have failed just after its last response, so a retry does not get a second timeout. The search
      * interval is the margin for a server that responds to each retry, and otherwise not at all.
      */
-    private void limitSilence(long timeoutNanos) {
-        if (!setup.isLegacy()) {
-            silenceDeadlineNanos = lastResponseNanos + timeoutNanos + searchNanos;
-        }
+    void limitSilence(long timeoutNanos) {
+        silenceDeadlineNanos = lastResponseNanos + timeoutNanos + setup.searchNanos;
     }
 
     private void leaveSilentTarget(NodeContext context) {
@@ -364,7 +359,7 @@ final class RequestChannel extends ClientChannel {
         int closed = 0;
         do {
             target = search.next();
-        } while (!setup.options().isEndpoint(target) || (failover.isClosed(target) && ++closed < setup.servers()));
+        } while (!setup.options.isEndpoint(target) || (failover.isClosed(target) && ++closed < setup.servers()));
         probe(context);
     }
 
@@ -381,8 +376,9 @@ final class RequestChannel extends ClientChannel {
         } else {
             searching = false;
         }
-        searchDeadlineNanos =
-                handshake == null ? context.monotonicNanos() + searchNanos : handshakes.onSent(context, oldest == null);
+        searchDeadlineNanos = handshake == null
+                ? context.monotonicNanos() + setup.searchNanos
+                : handshakes.onSent(context, oldest == null);
         setTimer(context);
     }
 
@@ -435,7 +431,7 @@ final class RequestChannel extends ClientChannel {
         context.send(target, request);
         if (target == home) {
             triedHomeNanos = now;
-        } else if (home != NOBODY && now - triedHomeNanos >= retryNanos) {
+        } else if (home != NOBODY && now - triedHomeNanos >= setup.retryNanos) {
             triedHomeNanos = now;
             context.send(home, request);
         }
@@ -451,8 +447,8 @@ final class RequestChannel extends ClientChannel {
             deadline = Math.min(silenceDeadlineNanos, leastRecentlySent.sentNanos + backoff.timeoutNanos());
         }
         Pending oldest = pending.oldest();
-        if (giveUpNanos > 0 && oldest != null) {
-            deadline = Math.min(deadline, oldest.invokedNanos + giveUpNanos);
+        if (setup.giveUpNanos > 0 && oldest != null) {
+            deadline = Math.min(deadline, oldest.invokedNanos + setup.giveUpNanos);
         }
         setTimerAt(context, deadline);
     }

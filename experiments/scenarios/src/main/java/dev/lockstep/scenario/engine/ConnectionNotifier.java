@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A connection closes when the replica's process exits, or when a crashed replica restarts and resets it. That takes
  * the network's delay. It opens a round trip after the replica is running and reachable. A crash is silent.
  */
-final class ConnectionNotifier implements PartitionedObserver {
+sealed class ConnectionNotifier implements PartitionedObserver {
 
     /** How often a notice is tried again while it cannot get through: the minimum retransmission timeout of Linux. */
     private static final long RETRY_NANOS = 200_000_000;
@@ -37,7 +37,6 @@ final class ConnectionNotifier implements PartitionedObserver {
     private final GroupIds ids;
     private final ModeledNetwork network;
     private final IntPredicate isStalled;
-    private final boolean isLegacy;
     private final List<Group> groups;
 
     /** By node id. Partitions may run concurrently, so each client has its own state. */
@@ -45,14 +44,19 @@ final class ConnectionNotifier implements PartitionedObserver {
 
     private @Nullable IntFunction<Host> hostOfClient;
 
-    ConnectionNotifier(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors, int revision) {
+    private ConnectionNotifier(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors) {
         this.ids = ids;
         this.network = network;
         this.isStalled = interceptors::isStalled;
-        this.isLegacy = !RuntimeFeature.SHARED_FAILOVER.isIn(revision);
         this.groups = Stream.generate(Group::new).limit(ids.groups()).toList();
         this.subscribers = new Subscriber[ids.all().size()];
         interceptors.onKill(this::expectExit);
+    }
+
+    static ConnectionNotifier of(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors, int revision) {
+        return RuntimeFeature.SHARED_FAILOVER.isIn(revision)
+                ? new ConnectionNotifier(ids, network, interceptors)
+                : new Legacy(ids, network, interceptors);
     }
 
     /** Sets the host of each client, by node id. Called before the run begins. */
@@ -87,7 +91,7 @@ final class ConnectionNotifier implements PartitionedObserver {
             group.paused.set(replica, event instanceof NodeLifecycle.Paused);
         } else if (event instanceof NodeLifecycle.Crashed && !group.down.get(replica)) {
             group.down.set(replica);
-            group.exited.set(replica, isLegacy || group.exiting.get(replica));
+            group.exited.set(replica, hasExited(group, replica));
             group.exiting.clear(replica);
             group.paused.clear(replica);
             forSubscribers(node, subscriber -> subscriber.report(timeNanos, replica));
@@ -96,7 +100,7 @@ final class ConnectionNotifier implements PartitionedObserver {
             boolean resets = !group.exited.get(replica);
             forSubscribers(node, subscriber -> {
                 subscriber.cutSinceNanos.remove(replica);
-                subscriber.report(timeNanos, replica, !resets);
+                send(subscriber, timeNanos, new ConnectionNotice(replica, !resets));
             });
         }
     }
@@ -106,6 +110,14 @@ final class ConnectionNotifier implements PartitionedObserver {
         if (ids.all().isReplica(node)) {
             groups.get(ids.groupOf(node)).exiting.set(ids.within(node));
         }
+    }
+
+    boolean hasExited(Group group, int replica) {
+        return group.exiting.get(replica);
+    }
+
+    void send(Subscriber subscriber, long nowNanos, ConnectionNotice notice) {
+        subscriber.transmit(nowNanos, notice);
     }
 
     private void forSubscribers(int replicaNode, Consumer<Subscriber> action) {
@@ -124,13 +136,17 @@ final class ConnectionNotifier implements PartitionedObserver {
         return Objects.requireNonNull(hostOfClient).apply(client);
     }
 
+    private static String verbOf(ConnectionNotice notice) {
+        return notice.isOpen() ? "opens" : "closes";
+    }
+
     /** The replicas of a group, by their ids within it. */
     private static final class Group {
         final BitSet down = new BitSet(0);
         final BitSet paused = new BitSet(0);
         final BitSet exiting = new BitSet(0);
 
-        /** The replicas that last went down by an exit. Before revision 7, a crash counts as one. */
+        /** The replicas that last went down by an exit. */
         final BitSet exited = new BitSet(0);
     }
 
@@ -161,30 +177,21 @@ final class ConnectionNotifier implements PartitionedObserver {
         /** Sends the current state of a replica, unless it has crashed. */
         void report(long nowNanos, int replica) {
             if (!group.down.get(replica) || group.exited.get(replica)) {
-                report(nowNanos, replica, !group.down.get(replica));
+                send(this, nowNanos, new ConnectionNotice(replica, !group.down.get(replica)));
             }
         }
 
-        void report(long nowNanos, int replica, boolean isOpen) {
-            ConnectionNotice notice = new ConnectionNotice(replica, isOpen);
-            if (isLegacy) {
-                // Before revision 7, a notice has no delay, and crosses partitions.
-                schedule(nowNanos, 0, isOpen ? "opens" : "closes", at -> at.input(node, notice));
-                return;
-            }
+        void transmit(long nowNanos, ConnectionNotice notice) {
+            int replica = notice.replica();
             double delayNanos = delayNanos(notice);
             if (delayNanos < Double.POSITIVE_INFINITY) {
                 // New requests would wait behind those that the link is still retransmitting, with backoff.
                 Long cutNanos = cutSinceNanos.remove(replica);
-                long backoffNanos = cutNanos == null || !isOpen
+                long backoffNanos = cutNanos == null || !notice.isOpen()
                         ? 0
                         : network.settling(Duration.ofNanos(nowNanos - cutNanos))
                                 .toNanos();
-                schedule(
-                        nowNanos,
-                        (long) (delayNanos + backoffNanos),
-                        isOpen ? "opens" : "closes",
-                        at -> deliver(at, notice));
+                schedule(nowNanos, (long) (delayNanos + backoffNanos), verbOf(notice), at -> deliver(at, notice));
             } else if (!retrying.get(replica)) {
                 retrying.set(replica);
                 reportLater(nowNanos, RETRY_NANOS, replica);
@@ -228,6 +235,24 @@ final class ConnectionNotifier implements PartitionedObserver {
             if (delayNanos < Long.MAX_VALUE - nowNanos) {
                 host.schedule(nowNanos + delayNanos, new Step(node, verb, action));
             }
+        }
+    }
+
+    /** The connections before revision 7. A crash counts as an exit, and a notice has no delay and crosses partitions. */
+    private static final class Legacy extends ConnectionNotifier {
+
+        Legacy(GroupIds ids, ModeledNetwork network, NodeInterceptors interceptors) {
+            super(ids, network, interceptors);
+        }
+
+        @Override
+        boolean hasExited(Group group, int replica) {
+            return true;
+        }
+
+        @Override
+        void send(Subscriber subscriber, long nowNanos, ConnectionNotice notice) {
+            subscriber.schedule(nowNanos, 0, verbOf(notice), at -> at.input(subscriber.node, notice));
         }
     }
 

@@ -160,7 +160,7 @@ final class RunComponents implements CheckedRun {
                 scenario.effectiveRevision(),
                 Connections.of(Protocols.named(scenario.protocol()), scenario.options()));
         network.setTransportUse(FaultTransports.of(scenario));
-        this.connections = new ConnectionNotifier(
+        this.connections = ConnectionNotifier.of(
                 GroupIds.of(scenario.groups(), cluster), network, interceptors, scenario.effectiveRevision());
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
