@@ -68,6 +68,7 @@ public record Trace(
     }
 
     /** Creates a trace that starts at the given time, whether or not the cluster serves by then. */
+    @Internal
     public Trace(
             String csv,
             Duration start,
