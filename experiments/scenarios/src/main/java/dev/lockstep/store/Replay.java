@@ -80,7 +80,10 @@ public record Replay(RunResult result, List<String> differences) {
         }
         compare("invariant", before.invariant(), now.invariant(), differences);
         compare("event", before.event(), now.event(), differences);
-        compare("timeNanos", before.timeNanos(), now.timeNanos(), differences);
+        // a limit on events is reached at an event, and releases differ in the time that they give it
+        if (!before.invariant().equals("event-limit")) {
+            compare("timeNanos", before.timeNanos(), now.timeNanos(), differences);
+        }
         compare("node", before.node(), now.node(), differences);
         // which non-linearizable operation is reported depends on how a version splits a long history into batches
         boolean mayNameAnother = before.invariant().equals(LinearizableClients.NAME) && isOfAnotherRelease(capsule);
