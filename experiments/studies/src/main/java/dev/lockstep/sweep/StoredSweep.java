@@ -25,6 +25,7 @@ import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.store.StoredRevision;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.IntSummaryStatistics;
@@ -222,9 +223,17 @@ public record StoredSweep(
 
     /** Returns the base scenario, with {@code auto} as its workload if a cell has adapted the default. */
     private static JsonNode baseOf(SweepPlan plan, ObjectNode base) {
+        // a release may have adapted the default in an older revision too, and then the cell has that workload as its
+        // own
+        boolean isUnset = !base.has(WORKLOAD)
+                && plan.axes().stream().noneMatch(axis -> axis.path().startsWith(WORKLOAD));
+        Workload usual = Workloads.withFixedStart(OpenLoop.defaults());
         List<Workload> defaults = plan.cells().stream()
                 .map(Cell::scenario)
-                .filter(DefaultWorkload::isUsedBy)
+                .filter(scenario -> DefaultWorkload.isUsedBy(scenario)
+                        || (isUnset
+                                && !Workloads.withFixedStart(scenario.workload())
+                                        .equals(usual)))
                 .map(Scenario::workload)
                 .distinct()
                 .toList();
