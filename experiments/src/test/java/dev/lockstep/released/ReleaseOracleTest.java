@@ -1,6 +1,7 @@
 package dev.lockstep.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -145,6 +146,9 @@ class ReleaseOracleTest {
 
     @Test
     void aGenerousBoundThatAHealthyRunMetIsStillMet() throws Exception {
+        assumeTrue(
+                latestRevision >= 6,
+                "earlier releases took a lower bound for the value, and so met bounds that they could not show");
         forScenarios(100, (scenario, seed) -> {
             String command = "sweep " + save(seed, GenerousBounds.withoutFaults(scenario)) + " --seeds " + seed;
             if (release.execute(command + " --out sweep-" + seed).exitCode() != 0) {
