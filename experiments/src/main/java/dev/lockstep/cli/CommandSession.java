@@ -13,6 +13,7 @@ import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.report.Origin;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
@@ -145,10 +146,20 @@ public final class CommandSession {
         return summary.enabled;
     }
 
+    /** Returns how to lay out a summary: alone with {@code --summary} and on a terminal, unless {@code --verbose} was given. */
+    public Summary.Layout layout() {
+        if (isInteractive() && !summary.isVerbose) {
+            return Summary.Layout.TERMINAL;
+        }
+        return isSummary() ? Summary.Layout.ALONE : Summary.Layout.LEADING;
+    }
+
     /** Rejects shared options that contradict each other. */
     void validate() {
         if (isSummary() && isJson()) {
             throw new InvalidInputException("--summary cannot be combined with --json");
+        } else if (isSummary() && summary.isVerbose) {
+            throw new InvalidInputException("--summary cannot be combined with --verbose");
         }
     }
 
@@ -197,6 +208,19 @@ public final class CommandSession {
             asText.accept(out());
             out().flush();
         }
+    }
+
+    /** Prints an outcome as text or JSON and writes its reports, whatever its verdict. The set-up has been printed before. */
+    public void print(Outcome outcome) {
+        revisions.addAll(outcome.revisions());
+        outcome.fingerprint().ifPresent(this::fingerprint);
+        if (isJson()) {
+            printJson(outcome.toJson());
+            outcome.findings().forEach(err()::println);
+        } else {
+            outcome.print(out(), layout(), "--verbose");
+        }
+        writeReport(outcome::page);
     }
 
     /** Prints a summary and then, except with {@code --summary}, the details. */
@@ -494,8 +518,14 @@ public final class CommandSession {
     }
 
     private static final class SummaryOption {
-        @Option(names = "--summary", description = "Print only the verdict and the main results.")
+        @Option(names = "--summary", description = "Print only the verdict and the answer. Default on a terminal.")
         boolean enabled;
+
+        @Option(
+                names = "--verbose",
+                description =
+                        "Print all notes and tables after the summary. Default when output is piped or redirected.")
+        boolean isVerbose;
     }
 
     private static final class HistoryOption {

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Internal;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
@@ -25,6 +26,16 @@ public final class ExitCode {
     public static final int INTERRUPTED = 130;
 
     private ExitCode() {}
+
+    /** Returns the code of a study. */
+    public static int of(Outcome outcome, CommandSession session) {
+        return switch (outcome.status()) {
+            case PASSED, UNDECIDED -> HELD;
+            case FAILED -> FAILED;
+            case NO_VERDICT -> noVerdict("a check threw an exception", session);
+            case INTERRUPTED -> INTERRUPTED;
+        };
+    }
 
     /** Returns the code of a command whose runs have these violations, and explains it if they say nothing about the system. */
     public static int ofFailure(List<Violation> violations, CommandSession session) {

@@ -78,6 +78,7 @@ public final class Metric {
     private final String absence;
     private final Aggregation aggregation;
     private final int revision;
+    private final boolean isHeadline;
 
     private Metric(
             String name,
@@ -87,7 +88,9 @@ public final class Metric {
             String definition,
             String absence,
             Aggregation aggregation,
-            int revision) {
+            int revision,
+            boolean isHeadline) {
+        this.isHeadline = isHeadline;
         this.name = name;
         this.aliases = aliases;
         this.unit = Objects.requireNonNull(unit, "unit");
@@ -112,7 +115,7 @@ public final class Metric {
         }
         boolean isAdditive = unit == Unit.COUNT || unit == Unit.BYTES || unit == Unit.PER_SECOND;
         Aggregation aggregation = isAdditive ? Aggregation.SUM : Aggregation.MEAN;
-        return new Metric(name, List.of(), unit, Direction.UNKNOWN, definition, "", aggregation, 0);
+        return new Metric(name, List.of(), unit, Direction.UNKNOWN, definition, "", aggregation, 0, false);
     }
 
     /** Creates a metric with the unit {@link Unit#COUNT}; see {@link #of}. */
@@ -156,7 +159,7 @@ public final class Metric {
     }
 
     private Metric with(Direction better) {
-        return new Metric(name, aliases, unit, better, definition, absence, aggregation, revision);
+        return new Metric(name, aliases, unit, better, definition, absence, aggregation, revision, isHeadline);
     }
 
     /**
@@ -171,17 +174,18 @@ public final class Metric {
                         "alias=" + alias + " must be a letter followed by letters, digits, dots and underscores");
             }
         }
-        return new Metric(name, List.of(others), unit, direction, definition, absence, aggregation, revision);
+        return new Metric(
+                name, List.of(others), unit, direction, definition, absence, aggregation, revision, isHeadline);
     }
 
     /** Returns a copy that documents when a run has no value, for example {@code "no operation succeeded"}. */
     public Metric absentWhen(String condition) {
-        return new Metric(name, aliases, unit, direction, definition, condition, aggregation, revision);
+        return new Metric(name, aliases, unit, direction, definition, condition, aggregation, revision, isHeadline);
     }
 
     /** Returns a copy that uses the given aggregation when a scenario has several groups. */
     public Metric acrossGroups(Aggregation combined) {
-        return new Metric(name, aliases, unit, direction, definition, absence, combined, revision);
+        return new Metric(name, aliases, unit, direction, definition, absence, combined, revision, isHeadline);
     }
 
     /**
@@ -194,7 +198,20 @@ public final class Metric {
         if (number < 0) {
             throw new IllegalArgumentException("revision=" + number + " must be 0 or more");
         }
-        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, number);
+        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, number, isHeadline);
+    }
+
+    /**
+     * Returns a copy that is one of the few metrics by which the protocol is judged. Tables show these unless the user selects others,
+     * and baselines gate on them.
+     */
+    public Metric asHeadline() {
+        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, revision, true);
+    }
+
+    /** Returns whether the metric was marked by {@link #asHeadline}. */
+    public boolean isHeadline() {
+        return isHeadline;
     }
 
     /** Returns the name used in results and stored files. */
@@ -241,7 +258,7 @@ public final class Metric {
     }
 
     private List<Object> components() {
-        return List.of(name, aliases, unit, direction, definition, absence, aggregation, revision);
+        return List.of(name, aliases, unit, direction, definition, absence, aggregation, revision, isHeadline);
     }
 
     @Override

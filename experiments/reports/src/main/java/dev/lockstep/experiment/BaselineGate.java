@@ -15,9 +15,13 @@ import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.BaselineOutput;
 import dev.lockstep.report.GridOutput;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SweepOutput;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +74,7 @@ final class BaselineGate {
         List<String> metrics = metrics(execution.plan().metrics());
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
         ExperimentResult runs = run(execution, new GridOutput(execution, metrics), recorder::completed);
-        if (runs.whyNotPassed().isPresent()) {
+        if (runs.status() != CheckStatus.PASSED) {
             return new BaselineResult(
                     runs,
                     List.of(),
@@ -86,7 +90,19 @@ final class BaselineGate {
     }
 
     private ExperimentResult run(SweepExecution execution, SweepOutput output, Consumer<SweepRun> recorder) {
-        return new SweepRunner(setup, execution).run(output, recorder, Optional::empty);
+        SweepOutput recording = new SweepOutput() {
+            @Override
+            public void completed(SweepRun run) {
+                output.completed(run);
+                recorder.accept(run);
+            }
+
+            @Override
+            public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
+                return output.outcome(result, wallSeconds, log);
+            }
+        };
+        return new SweepRunner(setup, execution).run(recording, Optional::empty);
     }
 
     private void requireWritable() {
@@ -112,7 +128,7 @@ final class BaselineGate {
 
         List<CaseComparison> cases = comparison.cases();
         List<String> notes = notCompared(grid, cases);
-        if (runs.whyNotPassed().isPresent()) {
+        if (runs.status() != CheckStatus.PASSED) {
             return new BaselineResult(
                     runs, cases, Optional.of("NOT ALL CHECKS PASSED in the comparison with " + file), notes);
         }

@@ -4,16 +4,10 @@ import dev.lockstep.bench.CaseComparison;
 import dev.lockstep.bench.Change;
 import dev.lockstep.bench.MetricNote;
 import dev.lockstep.comparison.Difference;
-import dev.lockstep.page.Block;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.report.Summary;
-import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.Collection;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.scenario.CheckStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +30,7 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
         this.notes = List.copyOf(notes);
         failure.ifPresent(text -> System.err.println("lockstep: " + text));
         notes.forEach(note -> System.err.println("lockstep: " + note));
+        this.failure.ifPresent(runs.outcome().summary().findings(notes)::verdict);
     }
 
     /** Returns whether {@link #assertPassed} would return normally. */
@@ -50,9 +45,9 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
      * @throws IllegalStateException if the baseline was saved instead of compared, or a check failed or remained undecided
      */
     public List<Difference> differences() {
-        runs.whyNotPassed().ifPresent(explanation -> {
-            throw new IllegalStateException(explanation);
-        });
+        if (runs.status() != CheckStatus.PASSED) {
+            throw new IllegalStateException(runs.outcome().explanation());
+        }
         if (cases.isEmpty()) {
             throw new IllegalStateException("nothing was compared, because the baseline was to be saved");
         }
@@ -68,45 +63,7 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        runs.printHeading(out);
-    }
-
-    @Override
-    Summary summary() {
-        Summary own = new Summary().findings(notes);
-        failure.ifPresent(own::verdict);
-        return runs.summary().with(own);
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        runs.printDetails(out);
-        failure.ifPresent(verdict -> out.println(verdict.text()));
-    }
-
-    @Override
-    Page page(String command) {
-        Page page = runs.page(command);
-        List<Section> sections = new ArrayList<>(page.sections());
-        List<Block> opening = new ArrayList<>();
-        failure.ifPresent(opening::add);
-        notes.forEach(note -> opening.add(new Prose(note)));
-        opening.addAll(sections.get(0).blocks());
-        sections.set(0, new Section(sections.get(0).heading(), opening));
-        return new Page(page.title(), page.subtitle(), sections);
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return runs.runtimeRevisions();
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        return failure.map(verdict -> text(cases.isEmpty()
-                        ? summary()::print
-                        : out -> summary().printBefore(this::printDetails, out))
-                .strip());
+    Outcome outcome() {
+        return runs.outcome();
     }
 }

@@ -3,30 +3,22 @@ package dev.lockstep.experiment;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.experiment.Setup.Setting;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Tone;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.CapacityFits;
 import dev.lockstep.report.CapacityReport;
-import dev.lockstep.report.Summary;
-import dev.lockstep.report.UndecidedRuns;
-import dev.lockstep.saturation.CapacitySweep;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.CapacityTask;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
-import dev.lockstep.saturation.SaturationFailedException;
 import dev.lockstep.saturation.SaturationPlan;
-import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepPlan;
-import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.workload.OpenLoop;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,7 +31,7 @@ import java.util.function.Function;
 /**
  * The result of {@link Experiment#capacity()}: the highest offered load that meets the thresholds, in each cell and arm.
  *
- * <p>{@link #assertPassed} throws if a check did not pass, or if no load meets the thresholds with some seed. A search that
+ * <p>{@link #assertPassed} throws if a check failed, if one is undecided at a load that met the thresholds, or if no load meets the thresholds with some seed. A search that
  * reached its upper limit passes, but has no {@link #estimate}.
  */
 public final class CapacityResult extends StudyResult<CapacityResult> {
@@ -48,17 +40,16 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
 
     private final Grid grid;
     private final SweepPlan plan;
-    private final CapacityReport report;
-    private final CapacityFits fits;
+    private final CapacityTask task;
+    private final Outcome outcome;
     private final Selection all;
 
-    private CapacityResult(
-            Grid grid, SweepPlan plan, List<CellCapacity> cells, CapacityFits fits, CapacityReport report) {
-        this.fits = fits;
+    private CapacityResult(Grid grid, SweepPlan plan, CapacityTask task, Outcome outcome) {
         this.grid = grid;
         this.plan = plan;
-        this.report = report;
-        this.all = new Selection(cells);
+        this.task = task;
+        this.outcome = outcome;
+        this.all = new Selection(task.cells());
     }
 
     static CapacityResult search(Setup setup, double precision, double maxRate) {
@@ -77,26 +68,8 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
             requireSearchable(scenario, bounds);
             return new SaturationPlan(scenario, plan.seeds(), bounds, precision, maxRate);
         };
-        CapacitySweep sweep = new CapacitySweep(plan.cells(), planner);
-        CapacityFits fits = new CapacityFits(plan.cells(), plan.varying(), !setup.isBestFitOnly);
-        fits.announcement(false).ifPresent(System.err::println);
-        UndecidedRuns runs = new UndecidedRuns(SweepSink.NONE);
-        String task = "capacity of " + plan.title();
-        List<CellCapacity> cells = sweep.run(
-                setup.workers(),
-                new ConsoleProgress(task)::update,
-                cell -> plan.cells().size() == 1 ? runs : runs.within(cell));
-        fits.searchAfter(cells, planner, setup.workers(), runs);
-        List<String> ofBest = saveCapsules(plan, cells, "capacity-cell-");
-        List<String> ofOthers = saveCapsules(plan, fits.outcomes(), "capacity-fit-");
-        List<String> replay = ofBest.isEmpty() ? ofOthers : ofBest;
-        CapacityReport report = new CapacityReport(plan, cells, fits, runs, replay);
-        // also for a caller that neither prints nor asserts
-        report.summary().verdicts().stream()
-                .filter(verdict -> verdict.tone() != Tone.GOOD)
-                .forEach(verdict -> System.err.println("lockstep: " + task + ": " + verdict.text()));
-        replay.forEach(System.err::println);
-        return new CapacityResult(setup.grid, plan, cells, fits, report);
+        CapacityTask task = new CapacityTask(plan, planner, setup.workers(), !setup.isBestFitOnly);
+        return new CapacityResult(setup.grid, plan, task, StudyRunner.run(task, new JavaEntryPoint("capacity")));
     }
 
     /** The plan rejects these mistakes too, but in terms of the command line. */
@@ -106,23 +79,6 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
             throw new InvalidInputException(
                     "workload must be an open loop, such as Workloads.openLoop(100): the search varies its rate");
         }
-    }
-
-    /** Saves a capsule for each failed cell, and returns the lines that replay the first. */
-    private static List<String> saveCapsules(SweepPlan plan, List<CellCapacity> cells, String prefix) {
-        Path directory = SweepRunner.capsuleDirectory(plan);
-        List<String> replay = List.of();
-        for (CellCapacity cell : cells) {
-            SaturationFailedException failure = cell.failure();
-            if (failure != null) {
-                Path file =
-                        failure.capsule().write(directory, prefix + cell.cell().index());
-                if (replay.isEmpty()) {
-                    replay = Searches.replay(cell.cell().scenario(), file);
-                }
-            }
-        }
-        return replay;
     }
 
     /** Selects the cells in which a parameter has this value. */
@@ -145,6 +101,16 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
         return all.estimate();
     }
 
+    /** Returns {@link Selection#atLeast} for an experiment that has only one cell. */
+    public OptionalDouble atLeast() {
+        return all.atLeast();
+    }
+
+    /** Returns {@link Selection#below} for an experiment that has only one cell. */
+    public OptionalDouble below() {
+        return all.below();
+    }
+
     /** Returns {@link Selection#estimatesByFit} for an experiment that has only one cell. */
     public Map<String, Estimate> estimatesByFit() {
         return all.estimatesByFit();
@@ -156,33 +122,8 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        report.printHeading(out);
-    }
-
-    @Override
-    Summary summary() {
-        return report.summary();
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        report.print(out);
-    }
-
-    @Override
-    Page page(String command) {
-        return report.page(command);
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return plan.runtimeRevisions();
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        return report.isPassed() ? Optional.empty() : Optional.of(Searches.explanation(this));
+    Outcome outcome() {
+        return outcome;
     }
 
     /**
@@ -218,7 +159,8 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
         }
 
         /**
-         * Returns the capacity: the mean over seeds with its 95% confidence interval.
+         * Returns the mean of the seeds' passing loads. Its interval covers only the seeds, not the precision of the search: the capacity
+         * is between {@link #atLeast} and {@link #below}.
          *
          * @throws NoSuchElementException if, with some seed, the search reached its upper limit or no load meets the thresholds
          */
@@ -233,7 +175,7 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
          * @throws NoSuchElementException if a fit has no value, as when a check failed with it
          */
         public Map<String, Estimate> estimatesByFit() {
-            return fits.range(FILTER.single(selected)).estimates();
+            return task.range(FILTER.single(selected)).estimates();
         }
 
         /** Like {@link #estimate}, but empty if the capacity was not found. */
@@ -247,6 +189,11 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
          */
         public OptionalDouble atLeast() {
             return saturation().sustainedRate();
+        }
+
+        /** Returns an upper bound of every seed's capacity: the load that failed. It is empty if the search reached its upper limit. */
+        public OptionalDouble below() {
+            return saturation().failingRate();
         }
 
         /**

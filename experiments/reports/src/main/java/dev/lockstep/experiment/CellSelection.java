@@ -176,7 +176,8 @@ public final class CellSelection {
 
     private CellResult passed(CellResult cell) {
         if (cell.violations() > 0) {
-            throw new AssertionError(cell.cell().text() + " has no valid metrics: " + result.findings());
+            throw new AssertionError(cell.cell().text() + " has no valid metrics: "
+                    + result.outcome().explanation());
         }
         return cell;
     }

@@ -4,26 +4,22 @@ import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Tried;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Page;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.DiagnosisOutput;
-import dev.lockstep.report.Summary;
-import dev.lockstep.report.SweepCollector;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.StudyRunner;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.tuning.Goal;
-import java.io.PrintStream;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,21 +56,14 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
 
     private final Diagnosis diagnosis;
     private final DiagnosisOutput output;
-    private final SweepCollector collector;
     private final SweepResult sweep;
-    private final double wallSeconds;
+    private final Outcome outcome;
 
-    private DiagnosisResult(
-            Diagnosis diagnosis,
-            DiagnosisOutput output,
-            SweepCollector collector,
-            SweepResult sweep,
-            double wallSeconds) {
+    private DiagnosisResult(Diagnosis diagnosis, DiagnosisOutput output, SweepResult sweep, Outcome outcome) {
         this.diagnosis = diagnosis;
         this.output = output;
-        this.collector = collector;
         this.sweep = sweep;
-        this.wallSeconds = wallSeconds;
+        this.outcome = outcome;
     }
 
     /** Diagnoses for a metric, or for the default goal if it is null. */
@@ -92,16 +81,9 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
 
         SweepExecution execution = analysis.prepare(setup.workers());
         DiagnosisOutput output = new DiagnosisOutput(analysis, execution, false);
-        SweepCollector collector = new SweepCollector(
-                new FitSweep(execution, false), output, Searches.capsules("diagnose", scenario, seeds.text()));
-        long startNanos = System.nanoTime();
-        SweepResult sweep = execution.run(run -> {
-            collector.completed(run);
-            progress.reached(run.index() + 1L, execution.plan().runs(), 0);
-        });
-        Searches.requireNotInterrupted("diagnose");
-        double wallSeconds = (System.nanoTime() - startNanos) / 1e9;
-        return Searches.reported(new DiagnosisResult(analysis.diagnosis(), output, collector, sweep, wallSeconds));
+        SweepTask task = new SweepTask(execution, output);
+        Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("diagnose"));
+        return new DiagnosisResult(analysis.diagnosis(), output, task.result(), outcome);
     }
 
     /** Returns the metric to which the gains refer. */
@@ -132,37 +114,13 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        output.printHeading(out);
-    }
-
-    @Override
-    Summary summary() {
-        List<String> replay = collector
-                .firstCapsule()
-                .map(capsule -> Searches.replay(diagnosis.scenario(), capsule))
-                .orElse(List.of());
-        return collector.summary(sweep, wallSeconds, Thresholds.none(), replay);
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        collector.print(out, sweep, wallSeconds);
-    }
-
-    @Override
-    Page page(String command) {
-        return collector.page(sweep, Thresholds.none(), wallSeconds, command);
+    Outcome outcome() {
+        return outcome;
     }
 
     @Override
     int mainSections() {
         return 3;
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return sweep.plan().runtimeRevisions();
     }
 
     @Override

@@ -1,55 +1,33 @@
 package dev.lockstep.experiment;
 
 import dev.lockstep.comparison.ArmComparison;
-import dev.lockstep.page.Page;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.Summary;
-import dev.lockstep.report.SweepCollector;
-import dev.lockstep.report.SweepLines;
-import dev.lockstep.report.SweepOutput;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.Protocols;
-import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.store.CommandForm;
-import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The result of {@link Experiment#run}: tables, reports, the verdict of all checks, and estimates by cell. */
 public final class ExperimentResult extends StudyResult<ExperimentResult> {
 
     private final Grid grid;
-    private final SweepOutput output;
-    private final SweepCollector collector;
-    private final Thresholds thresholds;
+    private final Outcome outcome;
     private final SweepResult sweep;
+    private final FitSweep fits;
     private final @Nullable ArmComparison comparison;
-    private final double wallSeconds;
 
-    ExperimentResult(
-            Grid grid,
-            SweepOutput output,
-            SweepCollector collector,
-            Thresholds thresholds,
-            SweepResult sweep,
-            @Nullable ArmComparison comparison,
-            double wallSeconds) {
+    ExperimentResult(Grid grid, SweepTask task, Outcome outcome, @Nullable ArmComparison comparison) {
         this.grid = grid;
-        this.output = output;
-        this.collector = collector;
-        this.thresholds = thresholds;
-        this.sweep = sweep;
+        this.outcome = outcome;
+        this.sweep = task.result();
+        this.fits = task.fits();
         this.comparison = comparison;
-        this.wallSeconds = wallSeconds;
     }
 
     // Compiled callers link to these methods with this return type, which the inherited ones lose by erasure.
@@ -140,58 +118,13 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        output.printHeading(out);
-        SweepLines.differences(sweep.plan().cells().stream().map(Cell::scenario).toList())
-                .forEach(out::println);
-    }
-
-    @Override
-    Summary summary() {
-        return collector.summary(sweep, wallSeconds, thresholds, Summary.linesOf(this::printReplay));
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        collector.print(out, sweep, wallSeconds);
-    }
-
-    @Override
-    Page page(String command) {
-        return collector.page(sweep, thresholds, wallSeconds, command);
+    Outcome outcome() {
+        return outcome;
     }
 
     @Override
     int mainSections() {
-        return comparison == null ? 2 : 3;
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return sweep.plan().runtimeRevisions();
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        List<String> reasons = new ArrayList<>();
-        if (!sweep.isComplete()
-                || sweep.checks().runs().passed()
-                        < Math.max(sweep.runs(), sweep.checks().runs().total())) {
-            reasons.add(findings());
-        }
-        if (!thresholds.areKept()) {
-            reasons.add(text(new Summary().thresholds(thresholds)::print).strip());
-        }
-        return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", reasons));
-    }
-
-    /** Returns the verdict, the runs that did not pass, and the command that replays the first failure. */
-    String findings() {
-        return CheckText.verdict(sweep.checks(), "runs") + "\n"
-                + text(out -> {
-                    SweepLines.printFindings(sweep, out);
-                    printReplay(out);
-                });
+        return comparison == null ? 1 : 2;
     }
 
     Grid grid() {
@@ -199,20 +132,10 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
     }
 
     FitSweep fits() {
-        return collector.fits();
+        return fits;
     }
 
     private CellSelection all() {
         return new CellSelection(this, sweep.cells());
-    }
-
-    private void printReplay(PrintStream out) {
-        collector.firstCapsule().ifPresent(capsule -> {
-            Class<?> protocol = Protocols.named(
-                            sweep.failures().get(0).cell().scenario().protocol())
-                    .getClass();
-            SweepLines.replay(capsule, arguments -> CommandForm.forProtocol(protocol, arguments))
-                    .forEach(out::println);
-        });
     }
 }

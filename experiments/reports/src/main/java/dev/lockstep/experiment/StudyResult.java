@@ -4,7 +4,9 @@ import dev.lockstep.page.Page;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.report.Origin;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
+import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.store.ConsoleText;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -31,22 +33,23 @@ public abstract class StudyResult<R extends StudyResult<R>> {
 
     /** Like {@link #print()}, to this stream. */
     public R print(PrintStream out) {
-        printHeading(out);
-        summary().printBefore(this::printDetails, out);
-        out.flush();
-        return self();
+        return print(out, Layout.LEADING);
     }
 
-    /** Prints the verdict and the main results. After a failure, also prints its violation and the replay command. */
+    /** Prints the set-up, the verdict, one table and the first notes, on one screen. After a failure, also prints its violation and the replay command. */
     public R printSummary() {
         return printSummary(ConsoleText.standardOutput());
     }
 
     /** Like {@link #printSummary()}, to this stream. */
     public R printSummary(PrintStream out) {
-        printHeading(out);
-        summary().print(out);
-        out.flush();
+        return print(out, Layout.ALONE);
+    }
+
+    private R print(PrintStream out, Layout layout) {
+        Outcome outcome = outcome();
+        outcome.summary().setUpLines(layout).forEach(out::println);
+        outcome.print(out, layout, "print()");
         return self();
     }
 
@@ -56,7 +59,7 @@ public abstract class StudyResult<R extends StudyResult<R>> {
      * @throws IllegalArgumentException if the name ends in neither {@code .html} nor {@code .md}, or the file cannot be written
      */
     public R report(Path file) {
-        PageFile.write(Origin.on(page(), runtimeRevisions()), file);
+        PageFile.write(Origin.on(page(), outcome().revisions()), file);
         return self();
     }
 
@@ -83,22 +86,39 @@ public abstract class StudyResult<R extends StudyResult<R>> {
         return text(this::print);
     }
 
-    abstract void printHeading(PrintStream out);
+    /** Returns the outcome. The default serves the results that still assemble each format separately. */
+    Outcome outcome() {
+        Outcome outcome =
+                Outcome.former(summary(), this::printDetails, this::page).revisions(runtimeRevisions());
+        Summary.linesOf(this::printHeading).forEach(outcome.summary()::setUp);
+        return outcome;
+    }
 
-    abstract Summary summary();
+    void printHeading(PrintStream out) {}
 
-    abstract void printDetails(PrintStream out);
+    Summary summary() {
+        return outcome().summary();
+    }
 
-    /** Returns the report without its provenance. {@code command} is the line that says how to reproduce it. */
-    abstract Page page(String command);
+    void printDetails(PrintStream out) {}
 
-    abstract Collection<Integer> runtimeRevisions();
+    Page page(String command) {
+        return outcome().page(command);
+    }
 
-    abstract Optional<String> whyNotPassed();
+    Collection<Integer> runtimeRevisions() {
+        return outcome().revisions();
+    }
+
+    Optional<String> whyNotPassed() {
+        return outcome().status() == Outcome.Status.PASSED
+                ? Optional.empty()
+                : Optional.of(outcome().explanation());
+    }
 
     /** Returns the verdicts that a study repeats. */
     List<Verdict> verdicts() {
-        return summary().verdicts();
+        return outcome().summary().verdicts();
     }
 
     /** Returns how many leading sections of the page have the main table and charts, which a {@link Study} shows. */

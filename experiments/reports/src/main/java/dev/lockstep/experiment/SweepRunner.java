@@ -1,38 +1,26 @@
 package dev.lockstep.experiment;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
-
 import dev.lockstep.analysis.Precision;
 import dev.lockstep.analysis.Questions;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.comparison.ArmComparison;
-import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.node.ContentHash;
 import dev.lockstep.report.ComparisonOutput;
 import dev.lockstep.report.GridOutput;
-import dev.lockstep.report.SweepCollector;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SweepOutput;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.store.Capsule;
-import dev.lockstep.store.DirectoryLock;
-import dev.lockstep.sweep.FitSweep;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.StudyRunner;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
-import dev.lockstep.sweep.SweepPlan;
-import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.sweep.SweepRun;
-import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Validates and executes the sweep or comparison of {@link Experiment#run}, once. */
@@ -102,85 +90,12 @@ final class SweepRunner {
         return result;
     }
 
-    private ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
-        return run(output, run -> {}, differences);
-    }
-
-    ExperimentResult run(
-            SweepOutput output, Consumer<SweepRun> recorder, Supplier<Optional<ArmComparison>> differences) {
-        SweepPlan plan = execution.plan();
-        execution.reportingCost(System.err::println, false).preparing(thresholds::prepare);
-        Path capsules = setup.directory == null
-                ? capsuleDirectory(plan)
-                : SweepFolder.capsules(setup.directory.toAbsolutePath());
-        FitSweep fits = new FitSweep(execution, output instanceof GridOutput && !setup.isBestFitOnly);
-        SweepCollector collector = new SweepCollector(fits, output, capsules);
-        collector.announcement(false).ifPresent(System.err::println);
-        long startNanos = System.nanoTime();
-        SweepResult sweep = executeUntilInterrupted(output, collector, run -> {
-            collector.completed(run, thresholds);
-            recorder.accept(run);
-        });
-        double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
-        // also for a caller that neither prints nor asserts
-        CheckStatus status = sweep.checks().status();
-        if (status == CheckStatus.FAILED || status == CheckStatus.UNDECIDED) {
-            System.err.println("lockstep: " + CheckText.verdict(sweep.checks(), "runs") + " of " + plan.name()
-                    + collector
-                            .firstCapsule()
-                            .map(capsule -> ", see " + capsule)
-                            .orElse(""));
-        }
-        for (String crossed : thresholds.crossedWithFigures()) {
-            System.err.println("lockstep: A THRESHOLD WAS CROSSED in " + plan.name() + ": " + crossed);
-        }
-        return new ExperimentResult(
-                setup.grid,
-                output,
-                collector,
-                thresholds,
-                sweep,
-                differences.get().orElse(null),
-                wallSeconds);
-    }
-
-    /** The sweep has its own thread, because an interrupt would close the files that it is writing. */
-    private SweepResult executeUntilInterrupted(SweepOutput output, SweepCollector collector, SweepSink sink) {
-        OrderedExecutor<SweepResult> thread = new OrderedExecutor<>("sweep", 1);
-        try {
-            thread.submit(() -> collector
-                    .fits()
-                    .runAfter(
-                            execute(output, collector.fits(), sink),
-                            setup.directory,
-                            setup.isResumed,
-                            System.err::println,
-                            run -> collector.completedAlternative(run, thresholds)));
-            return thread.take();
-        } finally {
-            collector.fits().stop();
-            thread.closeAndWait();
-        }
-    }
-
-    private SweepResult execute(SweepOutput output, FitSweep fits, SweepSink sink) {
-        Path directory = setup.directory;
-        if (directory == null) {
-            return execution.run(sink);
-        }
-        try (DirectoryLock lock = DirectoryLock.acquire(directory);
-                SweepFolder files = fits.open(lock, setup.isResumed, System.err::println)) {
-            SweepResult result = execution.run(files.saving(execution, setup.isResumed, System.err::println, sink));
-            files.finish(result, output.columns());
-            execution.versionNotes().forEach(System.err::println);
-            return result;
-        }
-    }
-
-    /** Named after the grid, so that experiments on scenarios of the same name do not overwrite each other's capsules. */
-    static Path capsuleDirectory(SweepPlan plan) {
-        ContentHash grid = ContentHash.of("experiment");
-        plan.cells().forEach(cell -> grid.add(cell.scenarioHash()));
-        return Capsule.defaultDirectory().resolve(String.format(Locale.ROOT, "experiment-%08x", (int) grid.value()));
+    ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
+        SweepTask task = new SweepTask(execution.reportingCost(line -> {}, false), output)
+                .overFits(output instanceof GridOutput && !setup.isBestFitOnly)
+                .evaluating(thresholds)
+                .savingTo(setup.directory == null ? null : setup.directory.toAbsolutePath(), setup.isResumed);
+        Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("experiment"));
+        return new ExperimentResult(setup.grid, task, outcome, differences.get().orElse(null));
     }
 }

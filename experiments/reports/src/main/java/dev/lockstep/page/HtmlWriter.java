@@ -118,6 +118,10 @@ final class HtmlWriter {
             html.append(escaped(verdict.text())).append("</p>\n");
         } else if (block instanceof Headlines headlines) {
             add(headlines);
+        } else if (block instanceof Folded folded) {
+            html.append("<details>\n<summary>").append(escaped(folded.label())).append("</summary>\n");
+            folded.paragraphs().forEach(text -> add(new Prose(text)));
+            html.append("</details>\n");
         } else if (block instanceof Facts facts) {
             add(facts);
         } else if (block instanceof Table table) {

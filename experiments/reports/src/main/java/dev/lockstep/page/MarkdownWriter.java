@@ -38,6 +38,8 @@ final class MarkdownWriter {
             paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
         } else if (block instanceof Headlines headlines) {
             add(headlines.table());
+        } else if (block instanceof Folded folded) {
+            folded.paragraphs().forEach(text -> add(new Prose(text)));
         } else if (block instanceof Facts facts) {
             paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
         } else if (block instanceof Table table) {

@@ -1,6 +1,8 @@
 package dev.lockstep.page;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -29,10 +31,14 @@ public record Table(List<Column> columns, List<List<Cell>> rows) implements Bloc
 
     /** Returns a copy without the column that has the given header, if there is one. */
     public Table without(String header) {
-        List<Integer> kept = IntStream.range(0, columns.size())
-                .filter(column -> !columns.get(column).header().equals(header))
-                .boxed()
-                .toList();
+        return only(column -> !columns.get(column).header().equals(header));
+    }
+
+    /** Returns a copy with only some columns, by their index. */
+    @Internal
+    public Table only(IntPredicate isKept) {
+        List<Integer> kept =
+                IntStream.range(0, columns.size()).filter(isKept).boxed().toList();
         return new Table(
                 kept.stream().map(columns::get).toList(),
                 rows.stream().map(row -> kept.stream().map(row::get).toList()).toList());

@@ -31,6 +31,8 @@ public final class TextWriter {
             text = verdict.text();
         } else if (block instanceof Preformatted preformatted) {
             text = preformatted.text();
+        } else if (block instanceof Folded folded) {
+            text = String.join("\n", folded.paragraphs());
         } else if (block instanceof Facts facts) {
             text = facts.items().stream().map(TextWriter::aligned).collect(Collectors.joining("\n"));
         } else if (block instanceof Table table) {
@@ -96,14 +98,17 @@ public final class TextWriter {
         return lines;
     }
 
-    /** Breaks lines at spaces, or within a word that is wider than the column. */
+    /** Breaks lines at spaces, or else after a dot between letters, or within a word that is wider than the column. */
     private static List<String> wrapped(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : text.split("\r\n?|\n", -1)) {
             int start = 0;
             while (width > 1 && line.length() - start > width) {
                 int space = line.lastIndexOf(' ', start + width);
-                int end = space > start ? space : start + width;
+                int dot = line.lastIndexOf('.', start + width - 1);
+                int end = space > start
+                        ? space
+                        : dot > start && Character.isLetter(line.charAt(dot + 1)) ? dot + 1 : start + width;
                 if (Character.isLowSurrogate(line.charAt(end))) {
                     end--;
                 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The output of a sweep whose runs are compared with those of a baseline. */
 @Internal
-public final class BaselineOutput implements SweepOutput {
+public final class BaselineOutput implements FormerOutput {
 
     private final Baseline baseline;
     private final SuiteChanges changes;
@@ -100,7 +100,6 @@ public final class BaselineOutput implements SweepOutput {
         json.put("cases", comparison.cases());
         json.put("suiteChanges", changes);
         json.put("realCases", baseline.realCases());
-        SweepLines.putChecks(json, result);
         json.put("costs", costs);
         return json;
     }

@@ -18,6 +18,12 @@ final class CellNames {
         return plan.choice().design().kind() == Design.Kind.GRID;
     }
 
+    /** Names a sweep by its scenario and the parameters that vary. */
+    static String title(SweepPlan plan) {
+        String varied = plan.varying().stream().map(Axis::path).collect(Collectors.joining(", "));
+        return plan.title() + (varied.isEmpty() ? "" : " over " + varied);
+    }
+
     /** Adds the parameter columns to a table. */
     static TextTable columns(SweepPlan plan, TextTable table) {
         plan.varying().forEach(axis -> {
@@ -27,6 +33,13 @@ final class CellNames {
                 table.text(axis.path());
             }
         });
+        return table;
+    }
+
+    /** Returns a table with a row for each cell, and so far only the parameter columns. */
+    static TextTable table(SweepPlan plan, List<Cell> cells) {
+        TextTable table = columns(plan, new TextTable()).keyed();
+        cells.forEach(cell -> table.row(values(plan, cell).toArray(String[]::new)));
         return table;
     }
 

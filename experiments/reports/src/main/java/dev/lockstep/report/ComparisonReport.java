@@ -1,22 +1,30 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Table;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
+import dev.lockstep.comparison.StoredComparison;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Block;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
-import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.sweep.SweepResult;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The report on how each arm differs from the first. */
@@ -33,6 +41,11 @@ public final class ComparisonReport {
     private final double smallest;
     /** The largest relative difference of each metric. */
     private final Map<String, Double> widest = new LinkedHashMap<>();
+
+    private record Row(String arm, Map<String, String> cell) {}
+
+    /** The differences that are findings, by row and metric. */
+    private final Table<Row, String, Difference> significant = HashBasedTable.create();
 
     /** Creates a report with the default threshold for findings. */
     public ComparisonReport(ArmComparison comparison) {
@@ -65,6 +78,10 @@ public final class ComparisonReport {
                     relative == null || difference.difference().bound() != null ? 0 : Math.abs(relative),
                     Math::max);
         }
+        comparison.comparable().stream()
+                .filter(one -> one.isSignificant()
+                        && Math.abs(Objects.requireNonNullElse(one.relative(), smallest)) >= smallest)
+                .forEach(one -> significant.put(new Row(one.arm(), one.cell()), one.measure(), one));
     }
 
     /** Returns the underlying comparison. */
@@ -72,41 +89,135 @@ public final class ComparisonReport {
         return comparison;
     }
 
-    /** Returns the warnings and the significant findings. */
-    @Internal
-    public Summary summary() {
-        return new Summary().results(warnings()).results(findings());
-    }
-
-    /** Prints the differences as a table with a bar for each, followed by the significant findings. */
+    /** Prints the values of the arms, their differences as a table with a bar for each, and the significant findings. */
     public void print(PrintStream out) {
-        Report report = new Report(Report.RESULT).table(table());
-        report.gap().prose(legend()).prose(barLegend());
-        report.gap().prose(warnings()).prose(findings()).gap().print(out);
+        outcome(MetricRegistry.ofNames(measures()), measures()).print(out);
     }
 
-    /** Returns the page. It opens with charts, and uses labels instead of metric names. */
-    Page page(MetricRegistry metrics, Block banner, Thresholds thresholds, String command, Facts cost) {
-        List<String> measures = ArmCharts.measures(comparison);
+    /** Returns the outcome of a sweep whose last axis lists the arms. Its table has these metrics. */
+    Outcome outcome(SweepResult result, List<String> shown, RunLog log) {
+        MetricLabels labels = new MetricLabels(result.metrics());
+        Outcome outcome = details(labels);
+        new MetricTable(result, shown, log).addTo(outcome.summary(), (cell, metric) -> {
+            Map<String, String> inGrid = new LinkedHashMap<>(cell.parameters());
+            return suffix(metric, String.valueOf(inGrid.remove(ArmGrid.ARM)), inGrid);
+        });
+        explain(outcome.summary(), shown, labels);
+        return outcome;
+    }
+
+    /** Returns the outcome of a comparison of two stored sweeps. */
+    @Internal
+    public Outcome outcome(StoredComparison stored, List<String> requested, NoteReport notes) {
+        List<String> headlines = stored.metrics().headlines().stream()
+                .filter(measures()::contains)
+                .toList();
+        Outcome outcome =
+                outcome(stored.metrics(), requested.isEmpty() && !headlines.isEmpty() ? headlines : measures());
+        outcome.summary()
+                .setUp(String.join(" | ", comparison.arms()) + ": " + stored.pairs() + " pairs of stored runs")
+                .notes(stored.notes())
+                .notes(notes.notes());
+        outcome.details().add(new Facts(notes.facts()));
+        if (!stored.held()) {
+            outcome.summary().verdict(Verdicts.failed("in the stored runs"));
+        } else if (stored.undecided() > 0) {
+            outcome.undecided("no check failed, but UNDECIDED: some checks in the stored runs");
+        }
+        return outcome.fields(ImmutableMap.of(
+                        "pairs", stored.pairs(), "notes", stored.notes(), "undecided", stored.undecided()))
+                .fields(notes.fields());
+    }
+
+    /** Returns the outcome of runs of which only the pairs are known. */
+    Outcome outcome(MetricRegistry metrics, List<String> shown) {
         MetricLabels labels = new MetricLabels(metrics);
+        Map<Row, Map<String, Estimate>> values = new LinkedHashMap<>();
+        for (Difference one : comparison.differences()) {
+            if (shown.contains(one.measure())) {
+                values.computeIfAbsent(new Row(comparison.first(), one.cell()), row -> new HashMap<>())
+                        .putIfAbsent(one.measure(), one.firstEstimate());
+                values.computeIfAbsent(new Row(one.arm(), one.cell()), row -> new HashMap<>())
+                        .put(one.measure(), one.otherEstimate());
+            }
+        }
+        List<Map.Entry<Row, Map<String, Estimate>>> rows = List.copyOf(values.entrySet());
+        TextTable table = new TextTable();
+        rows.forEach(row -> table.row(new String[0]));
+        comparison
+                .axes()
+                .forEach(axis -> table.optionalText(
+                        axis.path(), rows, row -> row.getKey().cell.getOrDefault(axis.path(), "")));
+        table.optionalText(arm, rows, row -> row.getKey().arm).keyed();
+        shown.forEach(metric -> table.figures(
+                labels.title(metric),
+                rows,
+                row -> EstimateText.of(row.getValue().get(metric))
+                        + suffix(metric, row.getKey().arm, row.getKey().cell)));
+        Outcome outcome = details(labels);
+        outcome.summary()
+                .answer(table)
+                .answer(EstimateText.legend(values.values().stream()
+                        .flatMap(row -> row.values().stream())
+                        .toList()));
+        explain(outcome.summary(), shown, labels);
+        return outcome;
+    }
+
+    /** Returns what follows a value that differs from that of the first arm, such as {@code (+12 %)}; otherwise nothing. */
+    String suffix(String metric, String name, Map<String, String> cell) {
+        Difference found = significant.get(new Row(name, cell), metric);
+        if (found == null) {
+            return "";
+        }
+        Double relative = found.relative();
+        return relative == null
+                ? " (differs)"
+                : found.difference()
+                        .meanText(mean -> (relative > 0 ? "+" : "") + NumberFormats.significant(100 * relative, 2))
+                        .transform(percent -> " (" + percent + " %)");
+    }
+
+    /** Explains the {@link #suffix}, or that nothing differs, and names the differences that the table lacks. */
+    void explain(Summary summary, List<String> shown, MetricLabels labels) {
+        List<String> lines = new ArrayList<>(significant.isEmpty() ? findings() : List.of());
+        if (shown.stream().anyMatch(significant::containsColumn)) {
+            lines.add("in brackets: a significant difference from " + comparison.first() + ", paired by seed");
+        }
+        List<String> others = measures().stream()
+                .filter(metric -> !shown.contains(metric) && significant.containsColumn(metric))
+                .map(labels::title)
+                .toList();
+        if (!others.isEmpty()) {
+            lines.add("significant differences that the table omits: " + String.join(", ", others));
+        }
+        summary.answer(lines).notes(warnings());
+    }
+
+    List<String> measures() {
+        return ArmCharts.measures(comparison);
+    }
+
+    /** Returns an outcome with the charts, the table of differences and the findings. */
+    private Outcome details(MetricLabels labels) {
         ArmCharts charts = new ArmCharts(comparison, labels);
         ComparisonReport labelled = new ComparisonReport(comparison.renamed(labels::title), arm, smallest);
-        Report report =
-                new Report("Side by side").banner(banner).findings(warnings()).thresholds(thresholds);
-        report.charts(() -> Report.inGrid(charts.charts()))
-                .charts(charts::notes)
-                .section("Findings");
-        labelled.findings().forEach(report::prose);
-        if (!measures.isEmpty()) {
-            // the charts replace the column of bars
+        Report report = new Report(Report.RESULT)
+                .charts(() -> Report.inGrid(charts.charts()))
+                .charts(charts::notes);
+        if (!significant.isEmpty()) {
+            labelled.findings().forEach(report.section("Findings")::prose);
+        }
+        if (!measures().isEmpty()) {
+            // on a page, the charts replace the column of bars
             report.section("Differences").charts(charts::forests);
-            report.add(labelled.table().toTable().without(BARS)).prose(legend());
-            report.section("Metrics").add(labels.glossary(measures));
+            report.table(labelled.table(), () -> labelled.table().toTable().without(BARS));
+            report.gap().prose(legend()).textOnly(List.of(barLegend())).gap();
+            report.section("Metrics").pageOnly(() -> labels.glossary(measures()));
         }
         String others =
                 String.join(", ", comparison.arms().subList(1, comparison.arms().size()));
-        return report.cost(cost)
-                .page(comparison.first() + " compared with " + others, "seeds " + comparison.seeds(), command);
+        return new Outcome(comparison.first() + " compared with " + others, report).json(this::toJson);
     }
 
     /** Returns the legend for the table's columns. */

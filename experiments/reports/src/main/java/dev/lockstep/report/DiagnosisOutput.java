@@ -6,6 +6,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
@@ -18,7 +19,7 @@ import java.util.Map;
 
 /** Reports the bottleneck of a scenario. */
 @Internal
-public final class DiagnosisOutput implements SweepOutput {
+public final class DiagnosisOutput implements FormerOutput {
 
     private final BottleneckAnalysis analysis;
     private final SweepExecution execution;
@@ -45,7 +46,6 @@ public final class DiagnosisOutput implements SweepOutput {
         }
     }
 
-    @Override
     public SweepResult forExitCode(SweepResult all) {
         return hasOriginalFailed || all.held()
                 ? all
@@ -61,6 +61,14 @@ public final class DiagnosisOutput implements SweepOutput {
                         all.undecidedRuns(),
                         all.leftOut(),
                         feasibleChecks);
+    }
+
+    @Override
+    public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
+        Outcome outcome = FormerOutput.super
+                .outcome(result, wallSeconds, log)
+                .fields(new RunLogReport(RunLog.of(forExitCode(result))).fields());
+        return hasOriginalFailed ? outcome : outcome.toleratingFailures();
     }
 
     @Override
@@ -103,7 +111,6 @@ public final class DiagnosisOutput implements SweepOutput {
         json.put("complete", result.isComplete());
         json.put("failed", result.failed());
         json.put("infeasibleRuns", infeasibleRuns);
-        SweepLines.putChecks(json, result);
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
         json.put("totalCpuSeconds", execution.totalCpuSeconds());

@@ -3,13 +3,9 @@ package dev.lockstep.report;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.page.Block;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
@@ -26,9 +22,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The ranges over equally good fits and their limits, as text, JSON and part of a page. It is empty without fitted costs. */
-final class FitRangeReport {
+@Internal
+public final class FitRangeReport {
 
-    static final String CAPACITY = "capacity";
+    public static final String CAPACITY = "capacity";
 
     private final List<Cell> cells;
     private final List<FittedCosts> fits;
@@ -36,7 +33,7 @@ final class FitRangeReport {
     private final List<FitRange> ranges;
 
     /** Creates the report on some cells; {@code ranges} is empty if only the best fit was run. */
-    FitRangeReport(List<Cell> cells, List<Axis> varying, List<FitRange> ranges) {
+    public FitRangeReport(List<Cell> cells, List<Axis> varying, List<FitRange> ranges) {
         this.cells = cells;
         this.fits = cells.stream()
                 .flatMap(cell -> FittedCosts.of(cell.scenario()).stream())
@@ -46,39 +43,17 @@ final class FitRangeReport {
         this.ranges = ranges.stream().filter(range -> range.values().size() > 1).toList();
     }
 
-    /** Returns the line that announces additional work, such as {@code 20 more runs}. */
-    static String announcement(String work, boolean isCommandLine) {
-        return RunSummary.labelled(
-                "fits",
-                work + " for the range over equally good fits; to skip, use "
-                        + (isCommandLine ? "--best-fit-only" : "bestFitOnly()"));
-    }
-
-    Summary summary() {
-        Summary summary = new Summary().results(table(FitRange::metric));
-        facts().forEach(fact ->
-                summary.results(RunSummary.fit(RunSummary.labelled(fact.label(), fact.text()), Integer.MAX_VALUE)));
-        return summary;
-    }
-
-    Page on(Page page, List<Block> opening) {
-        if (fits.isEmpty()) {
-            return page;
+    /** Adds the widest range to the answer, and all ranges to the details. */
+    public void addTo(Outcome outcome) {
+        if (!fits.isEmpty()) {
+            outcome.summary().answer(List.of(caveat()));
+            outcome.fields(fields())
+                    .details()
+                    .section("Fitted costs")
+                    .table(table(FitRangeReport::title))
+                    .gap()
+                    .add(new Facts(facts()));
         }
-        List<Section> sections = new ArrayList<>(page.sections());
-        List<Block> blocks = new ArrayList<>(opening);
-        blocks.addAll(sections.get(0).blocks());
-        int verdicts = (int) sections.get(0).blocks().stream()
-                .takeWhile(Verdict.class::isInstance)
-                .count();
-        blocks.add(opening.size() + verdicts, new Prose(caveat()));
-        sections.set(0, new Section(sections.get(0).heading(), blocks));
-        List<Block> details = new ArrayList<>(List.of(new Facts(facts())));
-        if (!ranges.isEmpty()) {
-            details.add(0, table(FitRangeReport::title).toTable());
-        }
-        sections.add(1, new Section("Fitted costs", details));
-        return new Page(page.title(), page.subtitle(), sections);
     }
 
     /** Names the widest range of the first metric, because the intervals over seeds suggest far more precision. */
@@ -97,7 +72,7 @@ final class FitRangeReport {
                         + ".")
                 .orElse("");
         return "Results are for the best fit of the costs; their intervals and bands cover only the seeds." + widest
-                + " See Fitted costs below.";
+                + " Percentiles are not fitted.";
     }
 
     private static String title(FitRange range) {

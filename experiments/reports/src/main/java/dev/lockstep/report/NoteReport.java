@@ -9,6 +9,7 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.NoteCounts.Count;
 import dev.lockstep.scenario.RunNote;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ public final class NoteReport {
 
     private final NoteCounts counts;
     private final Predicate<Count> isShown;
+    private final UnaryOperator<String> naming;
 
     /** Creates a view that also reflects the runs that are added later. */
     public NoteReport(NoteCounts counts) {
@@ -40,6 +43,12 @@ public final class NoteReport {
     }
 
     public NoteReport(NoteCounts counts, Predicate<Count> isShown) {
+        this(counts, isShown, UnaryOperator.identity());
+    }
+
+    /** Creates a view whose text names each cell by a function of its key. JSON has the keys. */
+    NoteReport(NoteCounts counts, Predicate<Count> isShown, UnaryOperator<String> naming) {
+        this.naming = naming;
         this.counts = counts;
         this.isShown = isShown;
     }
@@ -61,7 +70,15 @@ public final class NoteReport {
         List<String> lines = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             if (kind == Kind.SCENARIO) {
-                lines.addAll(FaultNotes.ofRuns(counts.ineffectiveFaults()));
+                lines.addAll(FaultNotes.ofRuns(counts.ineffectiveFaults().stream()
+                        .map(one -> new IneffectiveFaults.Count(
+                                one.fault(),
+                                one.reason(),
+                                naming.apply(one.cell()),
+                                one.runs(),
+                                one.ofRuns(),
+                                one.occurrences()))
+                        .toList()));
             }
             List<Count> notes = shown().filter(note -> note.kind() == kind).toList();
             notes.stream().limit(MAX_NOTES_OF_A_KIND).forEach(note -> lines.add(NoteText.PREFIX + text(note)));
@@ -71,6 +88,20 @@ public final class NoteReport {
             }
         }
         return lines;
+    }
+
+    /** Names the most important note of a cell in a word or two, and counts its others. Empty if it has none. */
+    String marks(String cell) {
+        List<String> marks = Stream.concat(
+                        shown().filter(note -> note.cells().contains(cell)).map(note -> NoteText.mark(note.kind())),
+                        counts.ineffectiveFaults().stream()
+                                .filter(fault ->
+                                        fault.fault() != null && fault.cell().equals(cell))
+                                .map(fault -> "idle fault"))
+                .filter(mark -> !mark.isEmpty())
+                .distinct()
+                .toList();
+        return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
     }
 
     /** Returns the page with the conditions and notes appended to its first section. */
@@ -124,18 +155,20 @@ public final class NoteReport {
                 ? " in " + ReportNumbers.counted(note.cells().size(), "run")
                 : CellRuns.text(note.cells().elementSet().stream()
                         .map(cell -> new CellRuns(
-                                cell, note.cells().count(cell), counts.runs().count(cell)))
+                                naming.apply(cell),
+                                note.cells().count(cell),
+                                counts.runs().count(cell)))
                         .toList());
         double highest = note.values().getMax();
         return NoteText.text(
                 new RunNote(note.kind(), note.subject(), highest), note.values().getMin() < highest, runs);
     }
 
-    private List<Fact> facts() {
+    List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
         window().ifPresent(text -> facts.add(new Fact("window", text)));
         if (counts.leaderRegions().size() <= MAX_LEADER_LINES) {
-            counts.leaderRegions().forEach((cell, regions) -> facts.add(leaders(cell, regions)));
+            counts.leaderRegions().forEach((cell, regions) -> facts.add(leaders(naming.apply(cell), regions)));
         } else {
             Map<String, Integer> all = new TreeMap<>();
             counts.leaderRegions()

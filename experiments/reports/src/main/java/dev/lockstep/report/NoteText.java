@@ -103,13 +103,32 @@ public final class NoteText {
             case UNMATCHED_LOG_EVENT ->
                 "no line matched log.events." + subject + runs + ", so that event never occurred";
             case NODE_EXIT -> "a node exited by itself" + runs;
-            case FIXED_LEADER ->
-                subject + runs
-                        + ", so latency depends on the order of the regions; an elected leader, such as Raft's, is random";
+            case FIXED_LEADER -> subject + runs + ", so latency depends on the order of the regions";
             case OMITTED_WORKERS ->
                 "replication.workerThreads added no threads" + runs
                         + ": on real threads or with 'process', a replica applies and transfers on its main thread";
             case SCENARIO -> subject + " (" + runs.strip() + ")";
+        };
+    }
+
+    /** Returns what marks a row of a table whose values the note qualifies; empty if it only describes the run. */
+    static String mark(RunNote.Kind kind) {
+        return switch (kind) {
+            case TOO_SHORT -> "too short";
+            case UNSERVED -> "unserved";
+            case OPEN_OUTAGE -> "open outage";
+            case RETRY_AFTER_ELECTION, RETRY_BEFORE_ELECTION -> "client timeout";
+            case STARTUP_IN_WINDOW, STARTUP_BACKLOG -> "start-up";
+            case TRACE_CUT -> "trace cut";
+            case FAULT_OUTSIDE_WINDOW -> "unmeasured fault";
+            case CROSSED_LIMIT -> "limit crossed";
+            case OVERLOAD, RETRY_STORM -> "overload";
+            case ABOVE_TCP_RATE, OMITTED_CONGESTION -> "no TCP model";
+            case FULL_QUEUE -> "full queue";
+            case NODE_EXIT -> "node exit";
+            case FIXED_LEADER -> "fixed leader";
+            case OMITTED_WORKERS -> "no workers";
+            case LONG_STARTUP, UNMATCHED_LOG_EVENT, SCENARIO -> "";
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.lockstep.report;
 
 import dev.lockstep.page.Block;
-import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.HeatMap;
@@ -11,22 +10,18 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
-import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
-import dev.lockstep.threshold.WindowedOutcome;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -177,35 +172,13 @@ final class Report {
         return this;
     }
 
-    /** Adds the outcome of each threshold to the page. Commands print them separately after the text. */
+    /** Adds the outcome of each threshold to the page of an output that has no {@link Outcome}. */
     Report thresholds(Thresholds thresholds) {
-        TextTable table = new TextTable().text("threshold", "outcome");
-        for (ThresholdOutcome outcome : thresholds.outcomes()) {
-            table.row(Cell.of(outcome.threshold()), new Cell(outcome.text(), outcome.isKept() ? Tone.GOOD : Tone.BAD));
-        }
-        TextTable breaches = new TextTable().text("threshold", "breached", "worst window", "run");
-        for (WindowedOutcome outcome : thresholds.windowed()) {
-            outcome.breaches()
-                    .forEach(breach ->
-                            breaches.row(outcome.threshold(), breach.interval(), breach.text(), breach.run()));
-            long omitted = outcome.breachCount() - outcome.breaches().size();
-            if (omitted > 0) {
-                breaches.row(outcome.threshold(), ReportNumbers.counted(omitted, "more interval"), "", "");
-            }
-        }
         if (!thresholds.areKept()) {
-            // it fails the command, so the page must not open with "all checks held"
-            banner(new Verdict(
-                    Tone.BAD,
-                    thresholds.outcomes().stream()
-                            .filter(outcome -> !outcome.isKept())
-                            .map(ThresholdOutcome::threshold)
-                            .collect(Collectors.joining(", ", "a threshold was crossed: ", ""))));
+            banner(Summary.CROSSED);
         }
-        if (!table.isEmpty()) {
-            detail(table.toTable());
-        }
-        return breaches.isEmpty() ? this : detail(breaches.toTable());
+        Verdicts.tables(thresholds).forEach(this::detail);
+        return this;
     }
 
     /**
@@ -229,6 +202,10 @@ final class Report {
         return scenario("The complete scenario:", scenario);
     }
 
+    List<String> lines() {
+        return text;
+    }
+
     void print(PrintStream out) {
         text.forEach(out::println);
     }
@@ -249,14 +226,23 @@ final class Report {
 
     /** Returns the page, for Markdown and HTML; {@code command} reproduces it. */
     Page page(String title, String subtitle, String command) {
+        return page(title, subtitle, List.of(), List.of(), command);
+    }
+
+    /** Like {@link #page(String, String, String)}, with blocks that precede all others, and sections that follow its own. */
+    Page page(String title, String subtitle, List<Block> summary, List<Section> appended, String command) {
         List<Section> all = new ArrayList<>();
         sections.forEach((heading, content) -> {
-            List<Block> blocks = new ArrayList<>(all.isEmpty() ? top() : List.of());
+            List<Block> blocks = new ArrayList<>(
+                    all.isEmpty()
+                            ? Stream.concat(summary.stream(), top().stream()).toList()
+                            : List.of());
             content.forEach(part -> blocks.addAll(part.get()));
             if (all.isEmpty() || !blocks.isEmpty()) {
                 all.add(new Section(heading, blocks));
             }
         });
+        all.addAll(appended);
         List<Block> last = new ArrayList<>(closing);
         last.add(0, new Preformatted("sh", command));
         all.add(new Section(REPRODUCTION, last));

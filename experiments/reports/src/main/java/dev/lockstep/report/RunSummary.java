@@ -90,6 +90,11 @@ final class RunSummary {
                 .toList();
     }
 
+    /** Returns the lines of the enabled checks that did not run. */
+    static List<String> notRun(CheckSummary summary) {
+        return checks(summary, CheckStatus.NOT_RUN, 2);
+    }
+
     /** Returns the lines on latency, throughput and availability. */
     static List<String> operations(RunResult result) {
         RunSummary summary = new RunSummary(UNABRIDGED, false);

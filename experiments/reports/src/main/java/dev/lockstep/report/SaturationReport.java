@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
-import dev.lockstep.node.Internal;
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -9,7 +10,6 @@ import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
-import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.saturation.LoadPoint;
@@ -22,11 +22,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,20 +44,17 @@ public final class SaturationReport {
     private static final Map<String, String> RESOURCES =
             Map.of(RunFigures.CPU_MAX, "CPU", RunFigures.CARD_MAX, "NIC", RunFigures.DISK_MAX, "disk");
 
+    private static final Map<String, String> COLUMNS = ImmutableMap.of(
+            RunFigures.OPERATIONS_PER_SECOND, "throughput (op/s)",
+            RunFigures.STEADY_P50, "steady p50 (ms)",
+            RunFigures.STEADY_P99, "steady p99 (ms)");
+
     private static final double OPTIMAL_SUCCESS = 0.95;
 
     private final Saturation result;
 
     public SaturationReport(Saturation result) {
         this.result = result;
-    }
-
-    /** Returns the saturation point and what limits it. */
-    @Internal
-    public Summary summary() {
-        Summary summary = new Summary().results(TextWriter.lines(findings())).results(notes());
-        verdict().ifPresent(summary::verdict);
-        return summary;
     }
 
     /** Returns why the search has no saturation point; empty if it has one. */
@@ -71,44 +69,78 @@ public final class SaturationReport {
     }
 
     /** Returns the highest throughput at any load of the curve, or null. */
-    @Nullable
-    Estimate peakThroughput() {
+    private @Nullable Estimate peakThroughput() {
         LoadPoint highest = highest();
         return highest == null ? null : throughput(highest);
     }
 
-    /** Prints throughput and latency at each offered load, and the saturation point. */
+    /** Prints the capacity, and throughput and latency at each offered load. */
     public void print(PrintStream out) {
-        content().print(out);
+        outcome().print(out);
     }
 
-    Report content() {
-        Report report = new Report(Report.RESULT)
-                .table(table())
-                .gap()
-                .findings(findings())
-                .notes(notes());
-        verdict().ifPresent(report::banner);
+    Outcome outcome() {
+        Report details = new Report(Report.RESULT);
         if (!result.curve().isEmpty()) {
-            report.section("Saturation").pageOnly(this::throughputChart).pageOnly(this::latencyChart);
-            report.section("Utilization").pageOnly(this::useChart);
+            details.charts(() -> Report.inGrid(List.of(throughputChart(), latencyChart())));
+            details.section("Utilization").pageOnly(this::useChart);
         }
-        return report;
-    }
-
-    private List<String> notes() {
-        return DefaultCostsNote.lines(Stream.of(result.plan().scenario()));
-    }
-
-    /** Describes the saturation point, the peak throughput and the busiest resources. */
-    private Facts findings() {
-        List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("bounds", String.join(", ", result.plan().bounds())));
-        addRate(facts);
+        details.section("Search")
+                .add(findings())
+                .table(steadiness())
+                .scenario(result.plan().scenario());
+        Outcome outcome =
+                new Outcome("Saturation of " + result.plan().scenario().name(), details).json(this::toJson);
+        verdict().ifPresent(outcome.summary()::verdict);
+        List<Fact> facts = new ArrayList<>(List.of(
+                new Fact("capacity", capacity()),
+                new Fact("bounds", String.join(", ", result.plan().bounds())),
+                new Fact("limited by", limits())));
         if (!result.curve().isEmpty()) {
-            addThroughput(facts);
             facts.add(new Fact("", busiest()));
         }
+        outcome.summary()
+                .answer(new Facts(facts))
+                .answer(table())
+                .answer(EstimateText.legend(result.curve().stream()
+                        .flatMap(point -> COLUMNS.keySet().stream().map(point.measures()::get))
+                        .filter(Objects::nonNull)
+                        .toList()))
+                .notes(DefaultCostsNote.lines(Stream.of(result.plan().scenario())));
+        return outcome;
+    }
+
+    /** Gives the capacity as the rates that all seeds have passed and failed, because the search knows nothing between them. */
+    private String capacity() {
+        OptionalDouble passing = result.sustainedRate();
+        OptionalDouble failing = result.failingRate();
+        if (passing.isEmpty()) {
+            return "none: with "
+                    + NumberFormats.countedOf(
+                            result.seedsWithoutLoad(), result.seeds().size(), "seed") + ", even the lowest load fails";
+        }
+        return failing.isEmpty()
+                ? "at least " + rate(passing.getAsDouble()) + " op/s"
+                : rate(passing.getAsDouble()) + " to " + rate(failing.getAsDouble())
+                        + " op/s: the first passes and the second fails, with every seed";
+    }
+
+    /** Names the bounds that the failing rates crossed. */
+    String limits() {
+        return result.seeds().stream()
+                .flatMap(seed -> seed.brokenRate() == null
+                        ? Stream.of("the upper limit of the search")
+                        : seed.crossed().stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Describes the result of each seed, and the throughput around it. */
+    private Facts findings() {
+        List<Fact> facts = new ArrayList<>();
+        addRate(facts);
+        addThroughput(facts);
         facts.add(new Fact(
                 "runs",
                 runs() + " of " + seconds() + " virtual each, seeds "
@@ -138,27 +170,20 @@ public final class SaturationReport {
 
     /** Returns a row for each offered load. */
     TextTable table() {
-        TextTable table = new TextTable()
-                .figures(
-                        "offered, op/s",
-                        "completed",
-                        "sustained (80 %)",
-                        "variation",
-                        "succeeded",
-                        "steady p50, ms",
-                        "steady p99, ms",
-                        "bounds met");
-        for (LoadPoint point : result.curve()) {
-            table.row(
-                    rate(point.rate()),
-                    text(throughput(point), 1, 1, ""),
-                    cell(point, RunFigures.OPERATIONS_PER_SECOND_HELD, 1, 1, ""),
-                    cell(point, RunFigures.THROUGHPUT_VARIATION, 100, 1, " %"),
-                    cell(point, RunFigures.SUCCEEDED_SHARE, 100, 1, " %"),
-                    cell(point, RunFigures.STEADY_P50, 1, 2, ""),
-                    cell(point, RunFigures.STEADY_P99, 1, 2, ""),
-                    point.kept() + " of " + point.runs());
-        }
+        return table(COLUMNS).figures("bounds met", result.curve(), point -> point.kept() + " of " + point.runs());
+    }
+
+    private TextTable steadiness() {
+        return table(ImmutableMap.of(
+                RunFigures.SUCCEEDED_SHARE, "successful operations (fraction)",
+                RunFigures.OPERATIONS_PER_SECOND_HELD, "sustained in 80 % of the seconds (op/s)",
+                RunFigures.THROUGHPUT_VARIATION, "variation (fraction)"));
+    }
+
+    private TextTable table(Map<String, String> labels) {
+        TextTable table = new TextTable().figures("offered (op/s)");
+        result.curve().forEach(point -> table.row(rate(point.rate())));
+        labels.forEach((metric, label) -> table.figures(label, result.curve(), point -> cell(point, metric)));
         return table;
     }
 
@@ -167,9 +192,9 @@ public final class SaturationReport {
         if (rate != null) {
             facts.add(new Fact(
                     "saturation",
-                    text(rate, 1, 1, "") + " operations/s: the highest offered load that meets the bounds"));
+                    EstimateText.of(rate.mean())
+                            + " operations/s: the mean of the seeds' passing rates, so slightly below the capacity"));
         }
-        Map<String, Integer> reasons = new TreeMap<>();
         for (SeedSaturation seed : result.seeds()) {
             Double broken = seed.brokenRate();
             if (broken == null) {
@@ -183,11 +208,7 @@ public final class SaturationReport {
                         "seed " + seed.seed() + ": even " + rate(broken) + " operations/s violate "
                                 + String.join(", ", seed.crossed())));
             }
-            seed.crossed().forEach(bound -> reasons.merge(bound, 1, Integer::sum));
         }
-        reasons.forEach((bound, seeds) -> facts.add(new Fact(
-                "limited by",
-                bound + ", with " + seeds + " of " + result.seeds().size() + " seeds")));
     }
 
     private void addThroughput(List<Fact> facts) {
@@ -195,22 +216,23 @@ public final class SaturationReport {
         if (highest != null) {
             facts.add(new Fact(
                     "maximum",
-                    text(throughput(highest), 1, 1, "") + " operations/s at an offered load of "
+                    EstimateText.of(throughput(highest)) + " operations/s at an offered load of "
                             + rate(highest.rate())));
         }
         LoadPoint optimal = optimal();
         if (optimal != null) {
             facts.add(new Fact(
                     "optimal",
-                    text(throughput(optimal), 1, 1, "") + " operations/s at an offered load of " + rate(optimal.rate())
+                    EstimateText.of(throughput(optimal)) + " operations/s at an offered load of " + rate(optimal.rate())
                             + ": the highest throughput with at least 95 % success"));
         }
         if (optimal != null && sustained(optimal) != null) {
             facts.add(new Fact(
                     "sustainable",
-                    text(sustained(optimal), 1, 1, "")
+                    EstimateText.of(sustained(optimal))
                             + " operations/s or more in 80 % of the seconds at that rate; variation "
-                            + text(optimal.measures().get(RunFigures.THROUGHPUT_VARIATION), 100, 1, " %")));
+                            + EstimateText.of(optimal.measures().get(RunFigures.THROUGHPUT_VARIATION), PERCENT)
+                            + " %"));
         }
     }
 
@@ -248,8 +270,9 @@ public final class SaturationReport {
                 .filter(resource -> mean(point.measures().get(resource.getKey())) > 0)
                 .sorted(Comparator.comparingDouble(
                         resource -> -mean(point.measures().get(resource.getKey()))))
-                .forEach(resource -> uses.add(
-                        resource.getValue() + " " + text(point.measures().get(resource.getKey()), PERCENT, 1, " %")));
+                .forEach(resource -> uses.add(resource.getValue() + " "
+                        + NumberFormats.significant(
+                                PERCENT * mean(point.measures().get(resource.getKey())), 3) + " %"));
         return "busiest " + unit() + " at " + rate(point.rate()) + " operations/s: "
                 + (uses.isEmpty() ? "no resource costs are modeled" : String.join(", ", uses));
     }
@@ -267,27 +290,18 @@ public final class SaturationReport {
         return point.measures().get(RunFigures.OPERATIONS_PER_SECOND);
     }
 
-    /** Formats a rate, without decimals from 100 operations per second. */
     static String rate(double perSecond) {
-        return perSecond < 100 ? ReportNumbers.of(perSecond) : ReportNumbers.integer(Math.round(perSecond));
+        return NumberFormats.significant(perSecond, perSecond < 100 ? 4 : 3);
     }
 
     private static double mean(@Nullable Estimate estimate) {
         return estimate == null ? 0 : estimate.mean();
     }
 
-    static String text(@Nullable Estimate estimate, double factor, int digits, String unit) {
-        if (estimate == null) {
-            return "";
-        }
-        return estimate.text(value -> String.format(Locale.ROOT, "%,." + digits + "f", factor * value)) + unit;
-    }
-
-    private static String cell(LoadPoint point, String metric, double factor, int digits, String unit) {
+    private static String cell(LoadPoint point, String metric) {
         Estimate estimate = point.measures().get(metric);
-        return estimate == null
-                ? ""
-                : text(estimate, factor, digits, unit) + ReportNumbers.coverage(estimate.runs(), point.runs());
+        return EstimateText.of(estimate)
+                + (estimate == null ? "" : ReportNumbers.coverage(estimate.runs(), point.runs()));
     }
 
     private Chart throughputChart() {
@@ -344,10 +358,10 @@ public final class SaturationReport {
     }
 
     private List<Band> marks() {
-        Estimate rate = result.rate();
-        return rate == null
-                ? List.of()
-                : List.of(new Band("saturation point, mean over the seeds", rate.mean(), rate.mean()));
+        return List.of(new Band(
+                "capacity: from the passing to the failing rate",
+                result.sustainedRate().orElseThrow(),
+                result.failingRate().orElseThrow()));
     }
 
     /** Returns what owns the resources whose utilization is reported. */

@@ -3,6 +3,14 @@ package dev.lockstep.report;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
+import dev.lockstep.page.Folded;
+import dev.lockstep.page.Preformatted;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Table;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
@@ -17,24 +25,52 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What text output leads with: the verdict, then the findings, then the main results.
- *
- * <p>Scripts count and extract lines. A line of the summary is therefore moved out of the details that follow it. Only
- * the verdict is repeated, because scripts also read it from the last line.
+ * What every output leads with, in five parts: the set-up, the verdict with its findings, the answer, at most three notes, and a
+ * footer. Nothing is cut: what does not fit is counted, and follows in the full output.
  */
 @Internal
 public final class Summary {
 
+    /** Where a summary is shown. */
+    public enum Layout {
+        /** Alone, on a terminal. */
+        TERMINAL,
+        /** Alone, where a script may read it, so each violation stays on one line. */
+        ALONE,
+        /** Before the details. No line is wrapped. */
+        LEADING
+    }
+
     static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+
+    /** A screen has 30 lines, of which two are left for the names of reports. */
+    private static final int MAX_LINES = 28;
+
+    /** An answer with more lines does not fit a screen anyway, so it displaces no note. */
+    private static final int MAX_ANSWER_LINES = 20;
+
+    private static final int MAX_ITEMS = 3;
     private static final List<Tone> WORST_FIRST = List.of(Tone.BAD, Tone.WARNING, Tone.PLAIN, Tone.GOOD);
 
+    private final List<String> setUp = new ArrayList<>();
     private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+    private final List<String> undecided = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
-    private final List<String> results = new ArrayList<>();
+    private final List<String> commands = new ArrayList<>();
+    private final List<Block> answer = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<Fact> footer = new ArrayList<>();
 
-    /** Returns a summary with the verdict of several runs, and the enabled checks that did not pass in all of them. */
-    public static Summary of(CheckSummary checks) {
-        return new Summary().verdict(Verdicts.of(checks, "runs")).checks(checks);
+    /** The findings as a page shows them. */
+    private final List<Block> findingBlocks = new ArrayList<>();
+
+    private int keyColumns = 1;
+
+    /** Adds a line that says what was run. A command prints it before the runs instead. */
+    public Summary setUp(String line) {
+        setUp.add(line);
+        return this;
     }
 
     /** Adds a verdict. The worst is printed first. */
@@ -43,41 +79,67 @@ public final class Summary {
         return this;
     }
 
-    /** Adds violations, undecided checks, or the commands that replay a failure. */
+    /** Adds a line for each failed check. */
+    public Summary violations(List<String> lines) {
+        violations.addAll(lines);
+        return this;
+    }
+
+    /** Adds a line for each reason why a check is undecided. */
+    public Summary undecided(List<String> lines) {
+        undecided.addAll(lines);
+        return this;
+    }
+
+    /** Adds other lines that explain the verdict. All are shown. */
     public Summary findings(List<String> lines) {
         lines.forEach(text -> text.lines().forEach(findings::add));
+        lines.forEach(text -> findingBlocks.add(new Prose(text)));
         return this;
     }
 
-    /** Adds the outcome of each threshold to the findings. */
+    /** Adds the outcome of each threshold to the findings, and a verdict if one was crossed. */
     public Summary thresholds(Thresholds thresholds) {
         if (!thresholds.areKept()) {
-            verdicts.add(0, CROSSED);
+            verdicts.add(CROSSED);
         }
-        return findings(linesOf(thresholds::print));
-    }
-
-    /** Adds the enabled checks that failed, are undecided or did not run. */
-    Summary checks(CheckSummary checks) {
-        return results(RunSummary.notPassed(checks));
-    }
-
-    /** Adds main results. An empty string is a blank line. */
-    public Summary results(List<String> lines) {
-        lines.forEach(text -> (text + "\n").lines().forEach(results::add));
+        findings.addAll(linesOf(thresholds::print));
+        findingBlocks.addAll(Verdicts.tables(thresholds));
         return this;
     }
 
-    /** Adds a table to the main results, between blank lines. */
-    Summary results(TextTable table) {
-        return table.isEmpty() ? this : results(List.of("", table.toString(), ""));
+    /** Adds lines with a path or a command to copy, which are never wrapped. */
+    public Summary commands(List<String> lines) {
+        commands.addAll(lines);
+        return this;
     }
 
-    /** Adds the results of a command. Its own verdict precedes those that are no worse. */
-    public Summary with(Summary command) {
-        verdicts.addAll(0, command.verdicts);
-        findings.addAll(command.findings);
-        results.addAll(command.results);
+    /** Adds the table, or text that belongs to it. {@link Preformatted} text must already fit a screen. */
+    public Summary answer(Block block) {
+        answer.add(block);
+        return this;
+    }
+
+    /** Adds a table, unless it has no rows. */
+    public Summary answer(TextTable table) {
+        keyColumns = table.keyColumns();
+        return table.isEmpty() ? this : answer(table.toTable());
+    }
+
+    /** Adds lines such as the legend of the table, if there are any. */
+    public Summary answer(List<String> lines) {
+        return lines.isEmpty() ? this : answer(new Prose(String.join("\n", lines)));
+    }
+
+    /** Adds notes, the most important first. Each begins with its label, such as {@code note:}. */
+    public Summary notes(List<String> lines) {
+        lines.stream().filter(line -> !notes.contains(line)).forEach(notes::add);
+        return this;
+    }
+
+    /** Adds a line such as the fingerprint. */
+    public Summary footer(String label, String text) {
+        footer.add(new Fact(label, text));
         return this;
     }
 
@@ -88,23 +150,165 @@ public final class Summary {
                 .toList();
     }
 
-    /** Returns the lines. */
-    public List<String> lines() {
-        List<String> opening = verdicts().stream().map(Verdict::text).toList();
-        return withSingleGaps(Stream.of(List.of(""), opening, findings, results)
-                .flatMap(List::stream)
-                .toList());
+    /**
+     * Returns the lines.
+     *
+     * @param more what shows the rest, such as {@code --verbose}; unused if the rest follows
+     */
+    public List<String> lines(Layout layout, String more) {
+        int room = MAX_LINES + (answerLines(layout).size() > MAX_ANSWER_LINES ? Integer.MAX_VALUE / 2 : 0);
+        int shownNotes = MAX_ITEMS;
+        while (layout != Layout.LEADING
+                && shownNotes > 1
+                && lines(layout, more, shownNotes).size()
+                                + wrapped(setUp, layout).size()
+                        > room) {
+            shownNotes--;
+        }
+        return lines(layout, more, shownNotes);
     }
 
-    /** Prints the summary alone. */
+    /** Returns the lines that precede {@link #lines}. */
+    public List<String> setUpLines(Layout layout) {
+        return wrapped(setUp, layout);
+    }
+
+    private List<String> lines(Layout layout, String more, int shownNotes) {
+        String where = layout == Layout.LEADING ? " below" : ", shown by " + more;
+        List<String> lines = new ArrayList<>();
+        verdicts().forEach(verdict -> lines.addAll(wrapped(List.of(verdict.text()), layout)));
+        lines.addAll(wrapped(
+                first(violations, MAX_ITEMS, "and ", where), layout == Layout.TERMINAL ? layout : Layout.LEADING));
+        lines.addAll(wrapped(first(undecided, MAX_ITEMS, "and ", where), layout));
+        lines.addAll(wrapped(findings, layout));
+        lines.addAll(commands);
+        lines.addAll(answerLines(layout));
+        lines.addAll(wrapped(first(notes, shownNotes, "notes        ", where), layout));
+        lines.addAll(wrapped(TextWriter.lines(new Facts(footer)), layout));
+        if (layout != Layout.LEADING && notes.size() <= shownNotes) {
+            lines.add(Wrapping.labelled("more", more + " adds the details and the outcome of each check"));
+        }
+        return withSingleGaps(lines);
+    }
+
+    List<String> answerLines(Layout layout) {
+        List<String> lines = new ArrayList<>();
+        for (Block block : answer) {
+            if (block instanceof Table table) {
+                lines.add("");
+                lines.addAll(
+                        layout == Layout.LEADING
+                                ? TextWriter.lines(table)
+                                : NarrowTable.lines(table, keyColumns, Wrapping.WIDTH));
+                lines.add("");
+            } else {
+                lines.addAll(wrapped(TextWriter.lines(block), block instanceof Preformatted ? Layout.LEADING : layout));
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> first(List<String> items, int count, String label, String where) {
+        return items.size() <= count
+                ? items
+                : Stream.concat(
+                                items.stream().limit(count),
+                                Stream.of(label + (items.size() - count) + " more" + where))
+                        .toList();
+    }
+
+    /** Returns what a {@link Layout#LEADING} summary only counts. */
+    List<String> rest() {
+        return Stream.of(violations, undecided, notes)
+                .flatMap(items -> items.stream().skip(MAX_ITEMS))
+                .toList();
+    }
+
+    /** Returns what explains the verdicts. */
+    List<String> reasons() {
+        return Stream.of(violations, undecided, findings, commands)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the same parts for the top of a page, whose title has the set-up. The notes are folded under one line. */
+    List<Block> blocks() {
+        List<Block> blocks = new ArrayList<>(verdicts());
+        Stream.of(violations, undecided).flatMap(List::stream).map(Prose::new).forEach(blocks::add);
+        blocks.addAll(findingBlocks);
+        if (!commands.isEmpty()) {
+            blocks.add(new Preformatted("", String.join("\n", commands)));
+        }
+        blocks.addAll(answer);
+        if (!notes.isEmpty()) {
+            blocks.add(new Folded(ReportNumbers.counted(notes.size(), "note"), notes));
+        }
+        return blocks;
+    }
+
+    private static List<String> wrapped(List<String> lines, Layout layout) {
+        return layout == Layout.LEADING
+                ? lines
+                : lines.stream().flatMap(line -> Wrapping.of(line).stream()).toList();
+    }
+
+    /** Returns the lines that a printer prints. */
+    public static List<String> linesOf(Consumer<PrintStream> printer) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        printer.accept(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        return bytes.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Removes each blank line that is the last, or is followed by another. */
+    static List<String> withSingleGaps(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            if (!lines.get(i).isEmpty()
+                    || (i + 1 < lines.size() && !lines.get(i + 1).isEmpty())) {
+                kept.add(lines.get(i));
+            }
+        }
+        return kept;
+    }
+
+    // The remaining methods serve the outputs that do not yet have an Outcome.
+
+    /** Returns a summary with the verdict of several runs, and the enabled checks that did not pass in all of them. */
+    public static Summary of(CheckSummary checks) {
+        return new Summary().verdict(Verdicts.of(checks, "runs")).checks(checks);
+    }
+
+    Summary checks(CheckSummary checks) {
+        return results(RunSummary.notPassed(checks));
+    }
+
+    public Summary results(List<String> lines) {
+        lines.forEach(text -> answer(new Preformatted("", text + "\n")));
+        return this;
+    }
+
+    Summary results(TextTable table) {
+        return table.isEmpty() ? this : results(List.of("", table.toString(), ""));
+    }
+
+    public Summary with(Summary command) {
+        verdicts.addAll(0, command.verdicts);
+        findings.addAll(command.findings);
+        answer.addAll(command.answer);
+        return this;
+    }
+
+    public List<String> lines() {
+        return Stream.concat(Stream.of(""), lines(Layout.LEADING, "").stream()).toList();
+    }
+
     public void print(PrintStream out) {
         lines().forEach(out::println);
     }
 
-    /** Prints the summary, and then the lines of the details that it does not contain. */
     public void printBefore(Consumer<PrintStream> details, PrintStream out) {
         Multiset<String> moved = HashMultiset.create(findings);
-        moved.addAll(results);
+        moved.addAll(answerLines(Layout.LEADING));
         List<String> all = new ArrayList<>(lines());
         all.add("");
         for (String line : linesOf(details)) {
@@ -116,24 +320,5 @@ public final class Summary {
             all.add(CROSSED.text());
         }
         withSingleGaps(all).forEach(out::println);
-    }
-
-    /** Returns the lines that a printer prints. */
-    public static List<String> linesOf(Consumer<PrintStream> printer) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        printer.accept(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8).lines().toList();
-    }
-
-    /** Removes each blank line that is the last, or is followed by another. */
-    private static List<String> withSingleGaps(List<String> lines) {
-        List<String> kept = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            if (!lines.get(i).isEmpty()
-                    || (i + 1 < lines.size() && !lines.get(i + 1).isEmpty())) {
-                kept.add(lines.get(i));
-            }
-        }
-        return kept;
     }
 }

@@ -10,6 +10,6 @@ public final class SweepPage {
 
     /** Returns the page of a sweep; {@code command} reproduces it. */
     public static Page of(SweepReport report, Thresholds thresholds, String command) {
-        return report.page(thresholds, command);
+        return report.alone(thresholds).page(command);
     }
 }

@@ -24,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +40,9 @@ final class SweepParts {
     private static final int MAX_FINDINGS = 20;
 
     /** One analysis: a section of the report, and the value {@code json} of the JSON field {@code field}. */
-    record Part(String field, String heading, Consumer<Report> content, Object json) {
+    record Part(String field, String heading, BiConsumer<Summary, Report> content, Object json) {
 
-        /** Creates a part with the same table and lines in text and on a page. */
+        /** Creates a part with a table and lines that answer what the user asked, so the summary has them. */
         Part(
                 String field,
                 String heading,
@@ -53,7 +53,10 @@ final class SweepParts {
             this(
                     field,
                     heading,
-                    report -> report.charts(() -> charts).table(table).gap().prose(lines),
+                    (summary, section) -> {
+                        summary.answer(table).answer(lines);
+                        section.charts(() -> charts);
+                    },
                     json);
         }
     }
@@ -83,15 +86,15 @@ final class SweepParts {
 
     private Part control(ArmComparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison.renamed(naming), "cell");
-        List<String> lines = new ArrayList<>(report.warnings());
+        List<String> lines = new ArrayList<>();
         List<String> findings = report.findings();
         lines.addAll(findings.subList(0, Math.min(MAX_FINDINGS, findings.size())));
         if (findings.size() > MAX_FINDINGS) {
             lines.add("and " + ReportNumbers.integer(findings.size() - MAX_FINDINGS) + " more: see the table");
         }
         TextTable table = report.table();
-        Consumer<Report> content =
-                section -> section.table(table, () -> table.toTable().without(ComparisonReport.BARS))
+        BiConsumer<Summary, Report> content =
+                (summary, section) -> section.table(table, () -> table.toTable().without(ComparisonReport.BARS))
                         .gap()
                         .prose(report.legend())
                         .textOnly(List.of(report.barLegend()))

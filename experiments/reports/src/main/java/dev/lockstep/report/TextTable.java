@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds a table, column by column and then row by row. {@link #toString} renders it as text. */
@@ -18,6 +19,7 @@ public final class TextTable {
     private final List<Column> columns = new ArrayList<>();
     private final Map<Integer, Integer> maxWidths = new HashMap<>();
     private final List<List<Cell>> rows = new ArrayList<>();
+    private int keyColumns = 1;
 
     /** Adds a text column. */
     public TextTable text(String header) {
@@ -59,8 +61,39 @@ public final class TextTable {
         return this;
     }
 
+    /** Adds a numeric column with a cell for each row, after the rows have been added. */
+    <T> TextTable figures(String header, List<T> items, Function<T, String> text) {
+        return figures(header).extend(items.stream().map(text).toList());
+    }
+
+    /** Like {@link #figures(String, List, Function)} for text. The column is omitted if all its cells are empty. */
+    <T> TextTable optionalText(String header, List<T> items, Function<T, String> text) {
+        List<String> cells = items.stream().map(text).toList();
+        return cells.stream().allMatch(String::isEmpty) ? this : text(header).extend(cells);
+    }
+
+    private TextTable extend(List<String> cells) {
+        for (int row = 0; row < cells.size(); row++) {
+            rows.set(
+                    row,
+                    Stream.concat(rows.get(row).stream(), Stream.of(Cell.of(cells.get(row))))
+                            .toList());
+        }
+        return this;
+    }
+
+    /** Declares that the columns so far name the rows. By default, only the first does. */
+    TextTable keyed() {
+        keyColumns = columns.size();
+        return this;
+    }
+
+    int keyColumns() {
+        return keyColumns;
+    }
+
     boolean isEmpty() {
-        return rows.isEmpty();
+        return rows.isEmpty() || columns.isEmpty();
     }
 
     /** Returns the table as a block of a page. */

@@ -1,20 +1,15 @@
 package dev.lockstep.report;
 
-import dev.lockstep.data.NameOrder;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
-import dev.lockstep.sweep.UndecidedRun;
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,17 +19,8 @@ import java.util.Map;
  */
 public final class UndecidedRuns implements SweepSink {
 
-    private static final int MAX_LISTED = 20;
-
-    private static final Comparator<UndecidedRun> ORDER = Comparator.comparing(
-                    (UndecidedRun run) -> run.cell().text(), NameOrder.INSTANCE)
-            .thenComparing(UndecidedRun::seed);
-
     private final SweepSink next;
-    private final List<UndecidedRun> first = new ArrayList<>();
-    private final NoteCounts noteCounts = new NoteCounts();
-    private final NoteReport notes = new NoteReport(noteCounts);
-    private CheckSummary checks = CheckSummary.EMPTY;
+    private final RunLog log = new RunLog(List.of());
 
     /** Creates a sink that also forwards each run to {@code next}. */
     public UndecidedRuns(SweepSink next) {
@@ -47,75 +33,45 @@ public final class UndecidedRuns implements SweepSink {
     }
 
     @Override
-    public void completed(SweepRun run) {
-        add("", run.cell(), run);
-    }
-
-    /** Returns the sink for the search in one cell of a grid. Notes and undecided runs then name that cell. */
-    @Internal
-    public SweepSink within(Cell outer) {
-        return run -> {
-            Cell inner = run.cell();
-            Map<String, String> parameters = new LinkedHashMap<>(outer.parameters());
-            parameters.putAll(inner.parameters());
-            add(outer.text(), new Cell(outer.index(), parameters, inner.scenario(), inner.scenarioHash()), run);
-        };
-    }
-
-    /** Returns whether every run was checked, and passed. */
-    boolean allPassed() {
-        return checks.runs().passed() == checks.runs().total();
-    }
-
-    private synchronized void add(String group, Cell cell, SweepRun run) {
-        next.completed(run);
-        noteCounts.add(group, cell.scenario(), run.result());
-        checks = checks.plus(run.result().checks());
-        if (run.result().held() && !run.result().isDecided()) {
-
-            first.add(new UndecidedRun(cell, run.result().seed(), run.result().undecided()));
-            first.sort(ORDER);
-            if (first.size() > MAX_LISTED) {
-                first.remove(MAX_LISTED);
-            }
-        }
+    public synchronized void completed(SweepRun run) {
+        log.within(new Cell(run.cell().index(), Map.of(), run.cell().scenario(), ""), "", next)
+                .completed(run);
     }
 
     /** Returns a command's summary with the verdict, unless a check failed, and the checks that did not pass. */
     @Internal
     public Summary summary(Summary command) {
-        Summary own = checks.status() == CheckStatus.FAILED ? new Summary().checks(checks) : Summary.of(checks);
-        return own.findings(UndecidedText.first(lines())).with(command).results(notes.lines());
+        Summary own = checks().status() == CheckStatus.FAILED ? new Summary().checks(checks()) : Summary.of(checks());
+        return own.undecided(report().undecided()).with(command).notes(new NoteReport(log.notes()).notes());
     }
 
     /** Returns the outcomes of all runs so far. */
     @Internal
     public CheckSummary checks() {
-        return checks;
+        return log.checks();
     }
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
-        notes.lines().forEach(out::println);
-        CheckText.lines(checks).forEach(out::println);
-        lines().forEach(out::println);
-        if (checks.status() != CheckStatus.FAILED) {
-            out.println(CheckText.verdict(checks, "runs"));
+        new NoteReport(log.notes()).notes().forEach(out::println);
+        report().details().forEach(out::println);
+        report().undecided().forEach(out::println);
+        if (checks().status() != CheckStatus.FAILED) {
+            out.println(CheckText.verdict(checks(), "runs"));
         }
     }
 
     /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, in the same format as a sweep. */
     public void putInto(Map<String, ? super Object> json) {
-        SweepLines.putChecks(json, checks, first);
-        json.putAll(notes.fields());
+        json.putAll(report().fields());
     }
 
     /** Returns the page with the table of checks and the undecided runs added. */
     public Page on(Page page) {
-        return SweepLines.withChecks(notes.on(page), checks, lines());
+        return SweepLines.withChecks(new NoteReport(log.notes()).on(page), checks(), report().undecided());
     }
 
-    private List<String> lines() {
-        return SweepLines.undecided(Math.toIntExact(checks.runs().undecided()), first);
+    private RunLogReport report() {
+        return new RunLogReport(log);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
@@ -11,9 +12,13 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.threshold.ThresholdOutcome;
+import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.threshold.WindowedOutcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Converts check outcomes to report blocks. */
 final class Verdicts {
@@ -96,6 +101,28 @@ final class Verdicts {
                     Cell.of(row.reason()));
         }
         return table.toTable();
+    }
+
+    /** Returns the outcome of each threshold, and the intervals in which they were breached. Empty tables are omitted. */
+    static List<Block> tables(Thresholds thresholds) {
+        TextTable table = new TextTable().text("threshold", "outcome");
+        for (ThresholdOutcome outcome : thresholds.outcomes()) {
+            table.row(Cell.of(outcome.threshold()), new Cell(outcome.text(), outcome.isKept() ? Tone.GOOD : Tone.BAD));
+        }
+        TextTable breaches = new TextTable().text("threshold", "breached", "worst window", "run");
+        for (WindowedOutcome outcome : thresholds.windowed()) {
+            outcome.breaches()
+                    .forEach(breach ->
+                            breaches.row(outcome.threshold(), breach.interval(), breach.text(), breach.run()));
+            long omitted = outcome.breachCount() - outcome.breaches().size();
+            if (omitted > 0) {
+                breaches.row(outcome.threshold(), ReportNumbers.counted(omitted, "more interval"), "", "");
+            }
+        }
+        return Stream.of(table, breaches)
+                .filter(one -> !one.isEmpty())
+                .<Block>map(TextTable::toTable)
+                .toList();
     }
 
     private static Tone tone(CheckStatus status) {

@@ -26,6 +26,7 @@ public final class CommonMetrics {
                     .higherIsBetter()
                     .absentWhen("no operation was invoked")
                     .alsoNamed("throughput")
+                    .asHeadline()
                     .revised(1),
             Metric.millis(
                             "latencyMeanMillis",
@@ -43,6 +44,7 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("latency.p50")
+                    .asHeadline()
                     .revised(1),
             Metric.millis("latencyP75Millis", "75th percentile of latency.")
                     .lowerIsBetter()
@@ -63,6 +65,7 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no request ended or became overdue")
                     .alsoNamed("latency.p99")
+                    .asHeadline()
                     .revised(1),
             Metric.millis("latencyP999Millis", "99.9th percentile of latency.")
                     .lowerIsBetter()
@@ -245,9 +248,11 @@ public final class CommonMetrics {
                             "availability",
                             "Fraction of the requests after start-up that succeeded within the deadline; 0 if none did.")
                     .higherIsBetter()
+                    .asHeadline()
                     .absentWhen("no operation was invoked")
                     .revised(2),
             Metric.seconds("downtimeSeconds", "Total length of the interruptions, in the worst group.")
+                    .asHeadline()
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(4),

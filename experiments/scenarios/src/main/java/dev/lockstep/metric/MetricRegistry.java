@@ -231,6 +231,12 @@ public final class MetricRegistry {
         return all().subList(COMMON.byName.size(), byName.size());
     }
 
+    /** Returns the names of the {@linkplain Metric#asHeadline headline metrics}, with the common ones first. */
+    @Internal
+    public List<String> headlines() {
+        return all().stream().filter(Metric::isHeadline).map(Metric::name).toList();
+    }
+
     /** Returns the names of all metrics. */
     public List<String> names() {
         return List.copyOf(byName.keySet());

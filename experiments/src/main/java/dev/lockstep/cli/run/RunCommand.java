@@ -11,6 +11,7 @@ import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.Watchable;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.Scenario;
@@ -76,11 +77,6 @@ public final class RunCommand extends Subcommand implements Watchable {
     private boolean shrink;
 
     @Option(
-            names = "--verbose",
-            description = "Print all tables after the summary. Default when output is piped or redirected.")
-    private boolean verbose;
-
-    @Option(
             names = Watchable.OPTION,
             description = "Keep running, and run again whenever the scenario file, a file that it refers to, or the"
                     + " classes of --with change. Ctrl-C ends it.")
@@ -112,9 +108,6 @@ public final class RunCommand extends Subcommand implements Watchable {
     private void validateOptions() {
         if (parallel != null) {
             OptionValues.requirePositive("--parallel", parallel);
-        }
-        if (verbose && session.isSummary()) {
-            throw new InvalidInputException("--summary cannot be combined with --verbose");
         }
         picture.validate();
     }
@@ -155,7 +148,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         if (parallel != null) {
             experiment.parallel(parallel);
         }
-        if (session.isSummary() || (session.isInteractive() && !verbose)) {
+        if (session.layout() != Summary.Layout.LEADING) {
             experiment.summarize(session.reportFiles().size() + picture.files().size());
         }
         if (compilers != null) {

@@ -4,7 +4,9 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.BaselineRerun;
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
@@ -13,13 +15,13 @@ import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.BaselineOutput;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.threshold.Thresholds;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +99,7 @@ public final class BaselineCompareCommand extends Subcommand {
                 comparison,
                 execution,
                 result -> compareCosts(baseline.costs(), result, repeat, allowed));
-        return new SweepSession(session, execution, output, Thresholds.none(), null).run(name);
+        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
     }
 
     private int repeat(@Nullable Costs before) {

@@ -3,14 +3,18 @@ package dev.lockstep.cli.study;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.Spawning;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.page.Page;
+import dev.lockstep.report.FormerOutput;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
-import dev.lockstep.report.SweepOutput;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellColumns;
@@ -58,11 +62,14 @@ public final class BaselineSaveCommand extends Subcommand {
 
         BenchOutput bench = new BenchOutput(suite, execution, Spawning.measure(suite), selection::rerunArguments, null);
         BaselineSaveOutput output = new BaselineSaveOutput(session, execution, suite, bench, place, repeat);
-        return new SweepSession(session, execution, output, Thresholds.none(), null).run(selection.name());
+        SweepTask task = new SweepTask(execution, output);
+        Outcome outcome = CommandEntryPoint.run(task, session);
+        output.write(task.result(), session.messages());
+        return ExitCode.of(outcome, session);
     }
 
     /** Prints the same output as {@code lockstep bench}, and saves the baseline once all runs have finished. */
-    private static final class BaselineSaveOutput implements SweepOutput {
+    private static final class BaselineSaveOutput implements FormerOutput {
 
         private final CommandSession session;
         private final SweepExecution execution;
@@ -98,16 +105,6 @@ public final class BaselineSaveCommand extends Subcommand {
         }
 
         @Override
-        public SweepResult counted(SweepResult result) {
-            return bench.counted(result);
-        }
-
-        @Override
-        public SweepResult forExitCode(SweepResult result) {
-            return bench.forExitCode(result);
-        }
-
-        @Override
         public void printHeading(PrintStream out) {
             bench.printHeading(out);
         }
@@ -122,7 +119,6 @@ public final class BaselineSaveCommand extends Subcommand {
             bench.print(out, result, wallSeconds);
         }
 
-        @Override
         public void write(SweepResult result, PrintStream out) {
             bench.write(result, out);
             if (!result.isComplete()) {

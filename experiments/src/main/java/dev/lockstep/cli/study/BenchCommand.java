@@ -2,15 +2,17 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.Spawning;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SuiteTable;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +83,10 @@ public final class BenchCommand extends Subcommand {
         SweepExecution execution = selection.execution(suite);
 
         BenchOutput output = new BenchOutput(suite, execution, Spawning.measure(suite), this::rerunArguments, csv);
-        return new SweepSession(session, execution, output, Thresholds.none(), null).run(selection.name());
+        SweepTask task = new SweepTask(execution, output);
+        Outcome outcome = CommandEntryPoint.run(task, session);
+        output.write(task.result(), session.messages());
+        return ExitCode.of(outcome, session);
     }
 
     private List<String> rerunArguments(String name, List<String> assignments) {

@@ -14,10 +14,10 @@ import dev.lockstep.page.TextWriter;
 import dev.lockstep.report.Advice;
 import dev.lockstep.report.BenchPage;
 import dev.lockstep.report.BenchReport;
+import dev.lockstep.report.FormerOutput;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
-import dev.lockstep.report.SweepOutput;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
@@ -32,7 +32,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Grades and reports the cases of a benchmark suite. */
-final class BenchOutput implements SweepOutput {
+final class BenchOutput implements FormerOutput {
 
     private final BenchSuite suite;
     private final SweepExecution execution;
@@ -108,7 +108,6 @@ final class BenchOutput implements SweepOutput {
         json.put("complete", result.isComplete());
         json.put("fingerprint", result.fingerprint());
         json.put("wallSeconds", wallSeconds);
-        SweepLines.putChecks(json, result);
         json.putAll(report(result).toJson());
         return json;
     }
@@ -123,7 +122,6 @@ final class BenchOutput implements SweepOutput {
         return new BenchReport(suite, result, grades, longRuns, advices, spawning);
     }
 
-    @Override
     public void write(SweepResult result, PrintStream stream) {
         if (csv != null) {
             AtomicFiles.write(csv, report(result).toCsv());

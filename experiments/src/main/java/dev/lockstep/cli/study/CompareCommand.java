@@ -1,6 +1,6 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ScenarioSource;
@@ -11,14 +11,11 @@ import dev.lockstep.comparison.StoredComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.ComparisonOutput;
-import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.NoteReport;
-import dev.lockstep.report.Summary;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
@@ -31,14 +28,10 @@ import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMetrics;
 import dev.lockstep.sweep.Variant;
-import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -160,9 +153,8 @@ public final class CompareCommand extends Subcommand {
         }
 
         ComparisonOutput output = new ComparisonOutput(execution, measures, size);
-        return new SweepSession(session, execution, output, Thresholds.none(), out)
-                .reportingCost()
-                .run(execution.plan().name());
+        SweepTask task = new SweepTask(execution.reportingCost(line -> {}, false), output).savingTo(out, false);
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 
     private static double share(String text) {
@@ -202,13 +194,12 @@ public final class CompareCommand extends Subcommand {
         }
         StoredComparison comparison = new StoredComparison(stored.get(0), stored.get(1));
         requireKnown(comparison.metrics());
-        StoredOutput output = new StoredOutput(
-                comparison,
-                SweepMetrics.compared(measures, comparison.measures()),
-                share(smallest),
-                new NoteReport(StoredNotes.read(stored)));
-        output.print(session);
-        session.writeReport(output::page);
+        ComparisonReport report = new ComparisonReport(
+                comparison.compare(SweepMetrics.compared(measures, comparison.measures(), comparison.metrics())),
+                share(smallest));
+        Outcome outcome = report.outcome(comparison, measures, new NoteReport(StoredNotes.read(stored)));
+        outcome.summary().setUpLines(session.layout()).forEach(session::status);
+        session.print(outcome);
         List<StoredRun> failed = comparison.failedRuns();
         return failed.isEmpty()
                 ? ExitCode.HELD
@@ -222,53 +213,6 @@ public final class CompareCommand extends Subcommand {
         List<String> unknown = SweepMetrics.unknown(measures, metrics);
         if (!unknown.isEmpty()) {
             throw new InvalidInputException(unknown.get(0));
-        }
-    }
-
-    /**
-     * Reports the differences between two stored sweeps.
-     *
-     * @param measures the metrics to compare
-     * @param smallest the smallest relative difference that counts as a finding
-     * @param notes the notes of the runs, by directory
-     */
-    private record StoredOutput(StoredComparison comparison, List<String> measures, double smallest, NoteReport notes) {
-
-        void print(CommandSession session) {
-            ComparisonReport report = report();
-            PrintStream out = session.out();
-            if (session.isJson()) {
-                Map<String, Object> object = new LinkedHashMap<>(report.toJson());
-                object.put("pairs", comparison.pairs());
-                object.put("notes", comparison.notes());
-                object.put("undecided", comparison.undecided());
-                session.printJson(notes.inJson(object));
-            } else {
-                out.println(
-                        "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
-                                + " pairs of stored runs");
-                Summary summary = report.summary().results(notes.lines()).results(comparison.notes());
-                if (!comparison.held()) {
-                    summary.verdict(new Verdict(Tone.BAD, "A CHECK FAILED in the stored runs"));
-                } else if (comparison.undecided() > 0) {
-                    summary.verdict(new Verdict(
-                            Tone.WARNING, "no check failed, but UNDECIDED: some checks in the stored runs"));
-                }
-                session.printText(summary, report::print);
-            }
-        }
-
-        /**
-         * Returns the comparison as a report page.
-         *
-         * @param command the command that reproduces it
-         */
-        Page page(String command) {
-            return notes.on(ComparisonPage.ofStored(report(), command, comparison.notes()));
-        }
-
-        private ComparisonReport report() {
-            return new ComparisonReport(comparison.compare(measures), smallest);
         }
     }
 

@@ -1,17 +1,19 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bottleneck.BottleneckAnalysis;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.report.DiagnosisOutput;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.threshold.Thresholds;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -67,7 +69,7 @@ public final class DiagnoseCommand extends Subcommand {
         BottleneckAnalysis analysis = observe(changed, runsAtOnce);
         SweepExecution execution = analysis.prepare(runsAtOnce);
         DiagnosisOutput output = new DiagnosisOutput(analysis, execution, true);
-        return new SweepSession(session, execution, output, Thresholds.none(), null).run(changed.name());
+        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
     }
 
     private BottleneckAnalysis observe(Scenario changed, int runsAtOnce) {

@@ -1,12 +1,15 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.failure.ExplorationMerge;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.GridOutput;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
@@ -48,7 +51,7 @@ public final class MergeCommand extends Subcommand {
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A metric to show as a column. Repeatable. Default: throughput and latency.")
+            description = "A metric to show as a column. Repeatable. Default: the headline metrics.")
     private List<String> measures = new ArrayList<>();
 
     @Mixin
@@ -81,8 +84,10 @@ public final class MergeCommand extends Subcommand {
             Thresholds bounds = Thresholds.parse(texts, plan.metrics());
             session.claimOutput(out);
             SweepExecution execution = shards.execution(out, session::status);
-            return new SweepSession(session, execution, new GridOutput(execution, measures), bounds, out)
-                    .run(plan.name());
+            SweepTask task = new SweepTask(execution, new GridOutput(execution, measures))
+                    .evaluating(bounds)
+                    .savingTo(out, false);
+            return ExitCode.of(CommandEntryPoint.run(task, session), session);
         }
     }
 }

@@ -1,34 +1,23 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
-import dev.lockstep.recording.Recorder;
-import dev.lockstep.report.CapacityFits;
-import dev.lockstep.report.SaturationPage;
-import dev.lockstep.report.SaturationReport;
-import dev.lockstep.report.UndecidedRuns;
-import dev.lockstep.saturation.CellCapacity;
-import dev.lockstep.saturation.Saturation;
-import dev.lockstep.saturation.SaturationFailedException;
+import dev.lockstep.runner.CapacityTask;
 import dev.lockstep.saturation.SaturationPlan;
-import dev.lockstep.saturation.SaturationSearch;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepSink;
-import java.io.PrintStream;
-import java.nio.file.Path;
+import dev.lockstep.sweep.SweepPlan;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "  lockstep saturate raft-across-regions --set faults=[] --set duration=20s \\",
             "      --threshold 'steady.p99<1s'",
             "",
-            "The search starts at the scenario's rate and finds one rate per seed, reported as a mean with a",
-            "95%% confidence interval. The exit code is 1 if a check fails (a capsule is written), or if no",
+            "The search starts at the scenario's rate, and reports a rate that passes with every seed and one",
+            "that fails with every seed. The exit code is 1 if a check fails (a capsule is written), or if no",
             "rate meets the thresholds for some seed."
         })
 public final class SaturateCommand extends Subcommand {
@@ -98,78 +87,17 @@ public final class SaturateCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        SaturationPlan plan = plan();
-        int runsAtOnce = workers.count();
-        session.status("saturate   scenario " + plan.scenario().name());
-        session.studies(List.of(plan.scenario()));
-        Cell cell = Cell.of(0, Map.of(), plan.scenario());
-        CapacityFits fits = new CapacityFits(List.of(cell), List.of(), fitOption.wantsRange());
-        fits.announcement(true).ifPresent(session.messages()::println);
-        Recorder recorder = session.startRecording(plan.scenario().name(), null);
-        try {
-            UndecidedRuns undecided = new UndecidedRuns(recorder);
-            Saturation result = search(plan, runsAtOnce, undecided);
-            fits.searchAfter(
-                    List.of(new CellCapacity(cell, result, null, 0)),
-                    other -> new SaturationPlan(other, plan.seeds(), plan.bounds(), plan.precision(), plan.mostRate()),
-                    runsAtOnce,
-                    undecided);
-            print(result, fits, undecided);
-            for (CellCapacity other : fits.outcomes()) {
-                if (other.failure() != null) {
-                    return saveCapsule(other.failure());
-                }
-            }
-            return result.seedsWithoutLoad() > 0 || !fits.sustainLoad() ? ExitCode.FAILED : ExitCode.HELD;
-        } catch (SaturationFailedException e) {
-            return fail(e);
-        }
-    }
-
-    private SaturationPlan plan() {
         Scenario changed = changes.changed(scenario);
+        Seeds wanted = Seeds.parse(seeds);
         List<String> bounds = SaturationPlan.withSuccess(thresholds);
-        return new SaturationPlan(
-                changed, Seeds.parse(seeds), bounds, OptionValues.fraction("--precision", precision), most);
-    }
-
-    private Saturation search(SaturationPlan plan, int runsAtOnce, SweepSink sink) {
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
-            return new SaturationSearch(plan, runsAtOnce, progress, sink).run();
-        }
-    }
-
-    private void print(Saturation result, CapacityFits fits, UndecidedRuns undecided) {
-        SaturationReport shown = new SaturationReport(result);
-        if (session.isJson()) {
-            Map<String, @Nullable Object> object = new LinkedHashMap<>(shown.toJson());
-            object.putAll(fits.fields());
-            undecided.putInto(object);
-            session.printJson(object);
-            fits.failures().forEach(session.messages()::println);
-        } else {
-            session.printText(undecided.summary(shown.summary().with(fits.summary())), out -> {
-                shown.print(out);
-                undecided.print(out);
-                fits.printVerdict(out);
-            });
-        }
-
-        session.writeReport(command -> undecided.on(fits.on(SaturationPage.of(result, command))));
-    }
-
-    private int fail(SaturationFailedException failure) {
-
-        PrintStream stream = session.messages();
-        stream.println("A CHECK FAILED");
-        stream.println(failure.getMessage());
-        stream.println(failure.capsule().violation().text());
-        return saveCapsule(failure);
-    }
-
-    private int saveCapsule(SaturationFailedException failure) {
-        session.printReplay(failure.capsule().write(Path.of("")));
-
-        return ExitCode.ofFailure(List.of(failure.capsule().violation()), session);
+        double gap = OptionValues.fraction("--precision", precision);
+        SweepPlan grid =
+                new SweepPlan(ScenarioTree.of(changed), List.of(), wanted, List.of(Cell.of(0, Map.of(), changed)), 0);
+        CapacityTask task = new CapacityTask(
+                grid,
+                one -> new SaturationPlan(one, wanted, bounds, gap, most),
+                workers.count(),
+                fitOption.wantsRange());
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 }

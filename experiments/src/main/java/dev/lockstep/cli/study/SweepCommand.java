@@ -2,9 +2,11 @@ package dev.lockstep.cli.study;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.DistributionOptions;
+import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.cli.Subcommand;
@@ -12,13 +14,17 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.history.DuckDbLibrary;
+import dev.lockstep.history.ParquetFile;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.FitCells;
-import dev.lockstep.sweep.FitSweep;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
+import dev.lockstep.sweep.RunColumns;
 import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.StoredSweep;
@@ -107,7 +113,7 @@ public final class SweepCommand extends Subcommand {
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A metric to show as a column. Repeatable. Default: throughput and latency.")
+            description = "A metric to show as a column. Repeatable. Default: the headline metrics.")
     private List<String> measures = new ArrayList<>();
 
     @Mixin
@@ -149,18 +155,11 @@ public final class SweepCommand extends Subcommand {
         try {
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            return new SweepSession(
-                            session,
-                            execution,
-                            new FitSweep(execution, fitOption.wantsRange()),
-                            analysis.output(execution, measures),
-                            bounds,
-                            out)
-                    .reportingCost()
-                    .resuming(isResumed)
-                    .withParquet(analysis.isParquet())
-                    .shrinking(shrink)
-                    .run(execution.plan().name());
+            return runAndSave(
+                    new SweepTask(execution.reportingCost(line -> {}, false), analysis.output(execution, measures))
+                            .overFits(fitOption.wantsRange())
+                            .evaluating(bounds)
+                            .savingTo(out, isResumed));
         } catch (SweepFailedException e) {
             if (e.getCause() instanceof InvalidInputException invalid) {
                 // some input errors surface only when the experiment runs
@@ -177,6 +176,24 @@ public final class SweepCommand extends Subcommand {
             session.err().println("to reproduce this run: " + command);
             return exitCode;
         }
+    }
+
+    private int runAndSave(SweepTask task) {
+        if (analysis.isParquet()) {
+            // fail before the runs, not after them
+            DuckDbLibrary.require();
+        }
+        Outcome outcome = CommandEntryPoint.run(task, session);
+        if (analysis.isParquet() && out != null) {
+            ParquetFile.write(
+                    SweepFolder.runs(out),
+                    column -> RunColumns.sqlType(task.result().plan(), column),
+                    out.resolve("runs.parquet"));
+        }
+        if (shrink && !session.isInterrupted()) {
+            outcome.log().firstSaved().ifPresent(first -> ShrinkSession.afterFailure(session, first.getValue()));
+        }
+        return ExitCode.of(outcome, session);
     }
 
     /** Validates all input and prepares the sweep. Errors are collected and reported together. */

@@ -1,7 +1,6 @@
 package dev.lockstep.saturation;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
@@ -12,8 +11,6 @@ import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,8 +20,6 @@ public final class CapacitySweep {
 
     private final List<Cell> cells;
     private final List<SaturationPlan> plans;
-    private final AtomicInteger endedCells = new AtomicInteger();
-    private final AtomicInteger endedRuns = new AtomicInteger();
     private volatile boolean isOver;
     private boolean hasCurves = true;
 
@@ -51,15 +46,12 @@ public final class CapacitySweep {
      * Returns the outcome of each cell, in grid order. The callbacks are called concurrently.
      *
      * @param workers the maximum number of concurrent runs
-     * @param progress frequently receives how much is done
+     * @param progress is polled frequently
      * @param sinks supplies the sink for the runs of a cell
      * @throws CancellationException if the thread is interrupted
      */
-    public List<CellCapacity> run(int workers, Consumer<String> progress, Function<Cell, SweepSink> sinks) {
-        ProgressListener listener = ProgressListener.both(
-                ProgressListener.cancellingWhen(() -> isOver),
-                ProgressListener.polling(() -> progress.accept(endedCells + " of " + cells.size() + " searches done, "
-                        + NumberFormats.counted(endedRuns.get(), "run"))));
+    public List<CellCapacity> run(int workers, ProgressListener progress, Function<Cell, SweepSink> sinks) {
+        ProgressListener listener = ProgressListener.both(ProgressListener.cancellingWhen(() -> isOver), progress);
         // cells come first, because most runs of one search depend on the previous run
         int cellsAtOnce = Math.min(workers, cells.size());
         OrderedExecutor<CellCapacity> pool = new OrderedExecutor<>("capacity-worker", cellsAtOnce);
@@ -79,19 +71,11 @@ public final class CapacitySweep {
     }
 
     private CellCapacity search(Cell cell, int workers, ProgressListener listener, SweepSink sink) {
-        AtomicInteger undecided = new AtomicInteger();
-        SaturationSearch search = new SaturationSearch(plans.get(cell.index()), workers, listener, run -> {
-            sink.completed(run);
-            endedRuns.incrementAndGet();
-            undecided.addAndGet(run.result().isDecided() ? 0 : 1);
-        });
+        SaturationSearch search = new SaturationSearch(plans.get(cell.index()), workers, listener, sink);
         try {
-            return new CellCapacity(
-                    cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve), null, undecided.get());
+            return new CellCapacity(cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve), null);
         } catch (SaturationFailedException failure) {
-            return new CellCapacity(cell, null, failure, undecided.get());
-        } finally {
-            endedCells.incrementAndGet();
+            return new CellCapacity(cell, null, failure);
         }
     }
 

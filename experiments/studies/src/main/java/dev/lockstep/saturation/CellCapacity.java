@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param saturation null if a check failed
  * @param failure null unless a check failed
- * @param undecided the number of runs with an undecided check
  */
 @Internal
 public record CellCapacity(
         Cell cell,
         @Nullable Saturation saturation,
-        @Nullable SaturationFailedException failure,
-        int undecided) {
+        @Nullable SaturationFailedException failure) {
 
     /** Returns the capacity, or null if a check failed or some seed has no saturation point. */
     public @Nullable Estimate rate() {

@@ -4,11 +4,12 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.sweep.SweepRun;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiConsumer;
 import java.util.stream.DoubleStream;
 
 /** Measures a system with all seeds at offered loads from 25% to 150% of its saturation rate. */
@@ -21,14 +22,14 @@ final class LoadCurve {
 
     private final SaturationPlan plan;
     private final int workers;
-    private final SweepSink sink;
+    private final BiConsumer<SweepRun, Boolean> sink;
 
     /**
      * Creates a curve that has not been measured yet.
      *
-     * @param sink receives each run
+     * @param sink receives each run, and whether it met the bounds
      */
-    LoadCurve(SaturationPlan plan, int workers, SweepSink sink) {
+    LoadCurve(SaturationPlan plan, int workers, BiConsumer<SweepRun, Boolean> sink) {
         this.plan = plan;
         this.workers = workers;
         this.sink = sink;
@@ -51,12 +52,13 @@ final class LoadCurve {
                 .seeds(plan.seeds())
                 .parallel(workers)
                 .run(run -> {
-                    sink.completed(run);
+                    boolean passes = Probe.violated(plan, run).isEmpty();
+                    sink.accept(run, passes);
                     int point = run.cell().index();
                     if (run.capsule() != null) {
                         throw new SaturationFailedException(rates[point], run.capsule());
                     }
-                    passing[point] += Probe.violated(plan, run).isEmpty() ? 1 : 0;
+                    passing[point] += passes ? 1 : 0;
                 });
         if (!result.isComplete()) {
             throw new CancellationException("interrupted while measuring the load curve");

@@ -39,6 +39,16 @@ public record Saturation(
         return seeds.stream().filter(seed -> seed.brokenRate() == null).count();
     }
 
+    /** Returns the highest of the seeds' failing rates; empty if a seed has none. */
+    @Internal
+    public OptionalDouble failingRate() {
+        return seedsAtLimit() > 0
+                ? OptionalDouble.empty()
+                : seeds.stream()
+                        .mapToDouble(seed -> Objects.requireNonNull(seed.brokenRate()))
+                        .max();
+    }
+
     /** Returns the lowest of the seeds' passing rates, up to the limit of the search; empty if a seed has none. */
     @Internal
     public OptionalDouble sustainedRate() {

@@ -123,7 +123,7 @@ public final class SaturationSearch {
                     Probe probe = Probe.of(plan, lattice.rate(step), seed, cancelling);
                     tried.add(step);
                     crossed.add(probe.violated());
-                    count(probe.run());
+                    count(probe.run(), probe.violated().isEmpty());
                     // At other rates, an empty window means overload or too few arrivals.
                     if (step == guess && guess > plan.firstStep()) {
                         probe.requireWindow();
@@ -163,8 +163,12 @@ public final class SaturationSearch {
         return steps[steps.length / 2];
     }
 
-    private synchronized void count(SweepRun run) {
-        sink.completed(run);
+    private synchronized void count(SweepRun run, boolean passes) {
+        if (passes) {
+            sink.completed(run);
+        } else {
+            sink.rejected(run);
+        }
         probes++;
         events += run.result().events();
         int expected = 12

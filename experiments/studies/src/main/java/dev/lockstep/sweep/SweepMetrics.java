@@ -5,6 +5,8 @@ import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.WindowMetrics;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,23 +35,25 @@ public final class SweepMetrics {
     /** The default metrics for comparing scenarios without client operations. */
     private static final List<String> COMPARED_WITHOUT_OPERATIONS = List.of("messages", "bytes", RunFigures.CPU_MAX);
 
+    private static final int MAX_UNMARKED = 4;
+
     private SweepMetrics() {}
 
     /**
-     * Returns the metrics to compare: the requested ones or, by default, throughput, availability, latency and cost.
+     * Returns the metrics to compare: the requested ones, or else the headline metrics and the costs.
      *
      * @param found the metrics that at least one run reported
      */
-    public static List<String> compared(List<String> requested, Set<String> found) {
+    public static List<String> compared(List<String> requested, Set<String> found, MetricRegistry metrics) {
         if (!requested.isEmpty()) {
             return requested.stream().distinct().toList();
         }
-        if (!found.contains(RunFigures.OPERATIONS_PER_SECOND)) {
-            return COMPARED_WITHOUT_OPERATIONS;
-        }
         // The oldest stored sweeps lack the availability metric.
-        return COMPARED.stream()
-                .filter(name -> found.contains(name) || !name.equals(Availability.FRACTION))
+        Stream<String> common = found.contains(RunFigures.OPERATIONS_PER_SECOND)
+                ? COMPARED.stream().filter(name -> found.contains(name) || !name.equals(Availability.FRACTION))
+                : COMPARED_WITHOUT_OPERATIONS.stream();
+        return Stream.concat(common, metrics.headlines().stream().filter(found::contains))
+                .distinct()
                 .toList();
     }
 
@@ -129,8 +133,7 @@ public final class SweepMetrics {
     }
 
     /**
-     * Returns the requested metrics or, by default, the throughput, latency and availability metrics that some cell
-     * reported.
+     * Returns the requested metrics or else the headline metrics that some cell reported, or else the first few of the protocol.
      */
     public static List<String> shown(List<String> requested, SweepResult result) {
         if (!requested.isEmpty()) {
@@ -144,8 +147,27 @@ public final class SweepMetrics {
             found.removeIf(WindowMetrics::isOfWholeRun);
             return List.copyOf(found);
         }
-        return Stream.concat(DEFAULTS.stream(), Stream.of(Availability.FRACTION))
+        List<String> headlines = result.metrics().headlines().stream()
                 .filter(found::contains)
+                .filter(name -> !name.equals(Availability.DOWNTIME)
+                        || result.cells().stream().anyMatch(SweepMetrics::mayBeDown))
                 .toList();
+        return !headlines.isEmpty()
+                ? headlines
+                : Stream.concat(
+                                result.metrics().specific().stream().map(Metric::name),
+                                COMPARED_WITHOUT_OPERATIONS.stream())
+                        .filter(found::contains)
+                        .limit(MAX_UNMARKED)
+                        .toList();
+    }
+
+    /** A downtime of 0 is news only under faults. */
+    private static boolean mayBeDown(CellResult cell) {
+        Estimate downtime = cell.measures().get(Availability.DOWNTIME);
+        Scenario scenario = cell.cell().scenario();
+        return (downtime != null && downtime.mean() > 0)
+                || !scenario.faults().faults().isEmpty()
+                || scenario.randomFaults() != null;
     }
 }

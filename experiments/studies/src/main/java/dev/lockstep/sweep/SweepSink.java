@@ -1,5 +1,7 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.node.Internal;
+
 /** Receives the runs of a sweep in grid order, on the thread that runs the sweep. */
 @FunctionalInterface
 public interface SweepSink {
@@ -9,6 +11,12 @@ public interface SweepSink {
 
     /** Receives a completed run. All earlier runs in grid order have already been delivered. */
     void completed(SweepRun run);
+
+    /** Receives, instead of {@link #completed}, a probe that a search has rejected. By default, it is treated like any run. */
+    @Internal
+    default void rejected(SweepRun run) {
+        completed(run);
+    }
 
     /**
      * Receives a run as soon as it ends, on the worker thread that executed it. {@link #completed} follows once all

@@ -53,6 +53,7 @@ final class Threshold {
     private boolean isWorstLowerBound;
 
     private @Nullable String worstRun;
+    private @Nullable String firstWithoutValue;
 
     private Threshold(String text, ThresholdMeasure measure, Relation relation, double bound, long windowNanos) {
         this.text = text;
@@ -123,7 +124,7 @@ final class Threshold {
         violations += Grader.meets(graded, relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
             ResourceMetrics.requireMeasurable(metric(), result);
-            missing++;
+            firstWithoutValue = missing++ == 0 ? run : firstWithoutValue;
         } else if (worstRun == null || relation.isWorse(graded.getAsDouble(), worstGraded, bound)) {
             worst = value.getAsDouble();
             worstError = error(result);
@@ -214,6 +215,11 @@ final class Threshold {
 
     WindowedOutcome windowedOutcome() {
         return new WindowedOutcome(text, isEvaluated() && isMet(), outcome(), breachCount, breaches);
+    }
+
+    /** Returns the label of the run that crossed the bound furthest, or that has no value; empty if the bound is met. */
+    Optional<String> worstRun() {
+        return isMet() ? Optional.empty() : Optional.ofNullable(missing > 0 ? firstWithoutValue : worstRun);
     }
 
     boolean hasSeveralRuns() {

@@ -302,6 +302,14 @@ public final class Thresholds {
                 .toList();
     }
 
+    /** Returns the label of the worst run of each threshold that was crossed. */
+    @Internal
+    public List<String> worstRuns() {
+        return thresholds.stream()
+                .flatMap(threshold -> threshold.worstRun().stream())
+                .toList();
+    }
+
     /** Like {@link #crossed}, with the worst observed value appended to each threshold. */
     public List<String> crossedWithFigures() {
         return thresholds.stream()

@@ -1,0 +1,103 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.sweep.Estimate;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats a mean over seeds with its interval and marks, for every table. It is rounded to the first digit of its interval, as in
+ * {@code 1.535 ± 0.005}, or to the second if the first is 1 or 2. It has at most four significant digits, unless more precede the point.
+ */
+final class EstimateText {
+
+    private static final int MAX_DIGITS = 4;
+    private static final int MAX_DECIMALS = 9;
+    private static final String UNRELIABLE = "*";
+
+    private EstimateText() {}
+
+    /** Formats an estimate, or the placeholder for an absent one. An interval that rounds to 0 is omitted. */
+    static String of(@Nullable Estimate estimate) {
+        return of(estimate, 1);
+    }
+
+    /** Like {@link #of(Estimate)}, in another unit, such as percent. */
+    static String of(@Nullable Estimate estimate, double scale) {
+        if (estimate == null) {
+            return ReportNumbers.NONE;
+        }
+        double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
+        int place = place(estimate, scale, halfWidth);
+        String text = rounded(halfWidth, place) == 0
+                ? estimate.meanText(value -> trimmed(scale * value, place))
+                : estimate.marked(estimate.bound(), null).text(value -> text(scale * value, place));
+        return text + (isUnreliable(estimate) ? UNRELIABLE : "");
+    }
+
+    /** Formats a value that has no interval. */
+    static String of(double value) {
+        return of(new Estimate(1, value, null, null));
+    }
+
+    /** Explains the intervals and marks that occur among some estimates. */
+    static List<String> legend(List<Estimate> shown) {
+        Stream<String> interval = shown.stream()
+                .filter(estimate -> estimate.halfWidth() != null)
+                .map(estimate -> "values are means over the seeds; ± or a range is the 95 % confidence interval");
+        Stream<String> bounds = shown.stream()
+                .filter(Estimate::isLowerBound)
+                .map(estimate -> "above: a lower bound, because a run ended before the wait that the metric measures");
+        Stream<String> risks = shown.stream()
+                .filter(EstimateText::isUnreliable)
+                .map(estimate -> Objects.requireNonNull(estimate.unreliable()))
+                .sorted()
+                .map(reason -> UNRELIABLE + " unreliable interval: " + reason.explanation());
+        return Stream.of(interval, bounds, risks).flatMap(Stream::distinct).toList();
+    }
+
+    private static boolean isUnreliable(Estimate estimate) {
+        return estimate.unreliable() != null && estimate.halfWidth() != null;
+    }
+
+    /** Returns the power of ten of the last digit. */
+    private static int place(Estimate estimate, double scale, double halfWidth) {
+        double mean = scale * estimate.mean();
+        double size = Math.max(Math.abs(mean), halfWidth);
+        if (size == 0 || !Double.isFinite(size)) {
+            return 0;
+        }
+        int place = Math.min(0, magnitude(size) - (MAX_DIGITS - 1));
+        if (halfWidth > 0) {
+            place = Math.max(place, Math.min(magnitude(halfWidth / 3), magnitude(size) - 1));
+        }
+        // an availability of 0.99996 must not read as 1
+        Double most = estimate.most();
+        while (most != null
+                && estimate.mean() < most
+                && rounded(mean, place) >= scale * most
+                && place > -MAX_DECIMALS) {
+            place--;
+        }
+        return Math.max(place, -MAX_DECIMALS);
+    }
+
+    private static int magnitude(double value) {
+        return (int) Math.floor(Math.log10(value));
+    }
+
+    private static double rounded(double value, int place) {
+        double step = Math.pow(10, place);
+        return Math.rint(value / step) * step + 0.0;
+    }
+
+    private static String text(double value, int place) {
+        return NumberFormats.fixed(rounded(value, place), Math.max(0, -place));
+    }
+
+    private static String trimmed(double value, int place) {
+        return text(value, place).replaceFirst("\\.0+$|(\\.\\d*[1-9])0+$", "$1");
+    }
+}

@@ -1,0 +1,227 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.ExtendedObject;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Section;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.report.Summary.Layout;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckStatus;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a study, for every entry point and format: a {@link Summary}, the details that follow it, and the fields of the
+ * JSON. A study adds its own verdicts and tables, and {@link #with} adds whatever is true of all its runs.
+ */
+@Internal
+public final class Outcome {
+
+    /** What the verdicts amount to. An exit code and {@code assertPassed} are two functions of it. */
+    public enum Status {
+        PASSED,
+        /** Nothing failed, but the result is not established. A command succeeds, and an assertion does not. */
+        UNDECIDED,
+        FAILED,
+        /** Only the code of checks failed, so nothing is known of the system. */
+        NO_VERDICT,
+        INTERRUPTED
+    }
+
+    private final Summary summary = new Summary();
+    private final String title;
+    private final Report details;
+    private final Map<String, Object> fields = new LinkedHashMap<>();
+    private final SortedSet<Integer> revisions = new TreeSet<>();
+    private Supplier<?> json = Map::of;
+    private RunLog log = new RunLog(List.of());
+    private Optional<Verdict> ofChecks = Optional.empty();
+    private @Nullable Function<String, Page> formerPage;
+    private Optional<String> fingerprint = Optional.empty();
+    private boolean toleratesFailures;
+    private boolean isUndecided;
+    private boolean isInterrupted;
+
+    /** Creates an outcome whose page has this title. The details must not repeat the summary. */
+    Outcome(String title, Report details) {
+        this.title = title;
+        this.details = details;
+    }
+
+    /** Wraps an output that still assembles each format separately. */
+    public static Outcome former(Summary summary, Consumer<PrintStream> details, Function<String, Page> page) {
+        Outcome outcome = new Outcome("", new Report(Report.RESULT).textOnly(Summary.linesOf(details)));
+        outcome.summary.with(summary);
+        outcome.formerPage = page;
+        return outcome;
+    }
+
+    /** Returns the summary, to which a study adds its answer. A verdict of the tone {@link Tone#BAD} fails the study. */
+    public Summary summary() {
+        return summary;
+    }
+
+    Report details() {
+        return details;
+    }
+
+    /** Adds a verdict that keeps the result from being established, without failing it. */
+    public Outcome undecided(String verdict) {
+        summary.verdict(new Verdict(Tone.WARNING, verdict));
+        isUndecided = true;
+        return this;
+    }
+
+    /** Adds the verdict of a study that was stopped, such as {@code interrupted: 3 of 10 runs}. */
+    public Outcome interrupted(String verdict) {
+        isInterrupted = true;
+        return undecided(verdict);
+    }
+
+    /** Makes failed checks leave the result undecided, because they only rule out changes that a search tried. */
+    public Outcome toleratingFailures() {
+        toleratesFailures = true;
+        return this;
+    }
+
+    /** Sets the study's own JSON object. */
+    public Outcome json(Supplier<?> object) {
+        json = object;
+        return this;
+    }
+
+    /** Adds fields to the JSON, except those that it has already. */
+    public Outcome fields(Map<String, ?> more) {
+        more.forEach(fields::putIfAbsent);
+        return this;
+    }
+
+    /** Adds the combined fingerprint of the runs to the footer. */
+    public Outcome fingerprint(String combined) {
+        fingerprint = Optional.of(combined);
+        summary.footer("fingerprint", combined);
+        return this;
+    }
+
+    public Optional<String> fingerprint() {
+        return fingerprint;
+    }
+
+    /** Adds the runtime revisions of the runs. */
+    public Outcome revisions(Collection<Integer> more) {
+        revisions.addAll(more);
+        return this;
+    }
+
+    /** Adds the verdict, violations, thresholds and notes of the runs. Called once, after the study has added its own. */
+    public Outcome with(RunLog runs) {
+        log = runs;
+        RunLogReport report = new RunLogReport(runs);
+        ofChecks = report.verdict()
+                .map(verdict -> isInterrupted && verdict.tone() == Tone.GOOD
+                        ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
+                        : verdict);
+        ofChecks.ifPresent(summary::verdict);
+        report.addTo(summary);
+        return fields(report.fields());
+    }
+
+    public RunLog log() {
+        return log;
+    }
+
+    public Status status() {
+        Stream<Verdict> counted = summary.verdicts().stream()
+                .filter(verdict -> !toleratesFailures || !ofChecks.equals(Optional.of(verdict)));
+        if (isInterrupted) {
+            return Status.INTERRUPTED;
+        } else if (counted.anyMatch(verdict -> verdict.tone() == Tone.BAD)) {
+            return new RunLogReport(log).hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
+        }
+        return isUndecided
+                        || ofChecks.filter(verdict -> verdict.tone() != Tone.GOOD)
+                                .isPresent()
+                ? Status.UNDECIDED
+                : Status.PASSED;
+    }
+
+    /** Returns the verdicts that are not good, and what explains them. */
+    public List<String> findings() {
+        return Stream.concat(
+                        summary.verdicts().stream()
+                                .filter(verdict -> verdict.tone() != Tone.GOOD)
+                                .map(Verdict::text),
+                        summary.reasons().stream())
+                .toList();
+    }
+
+    /** Returns the message of a failed assertion: the findings, with the answer if nothing else explains them. */
+    public String explanation() {
+        List<String> lines = new ArrayList<>(findings());
+        if (log.checks().status() != CheckStatus.FAILED) {
+            lines.addAll(summary.answerLines(Layout.LEADING));
+        }
+        return String.join("\n", Summary.withSingleGaps(lines));
+    }
+
+    /**
+     * Prints the summary without its set-up, and with {@link Layout#LEADING} also the details. They end with the worst verdict,
+     * because scripts read it from the last line.
+     *
+     * @param more what shows the details, such as {@code --verbose}
+     */
+    public void print(PrintStream out, Layout layout, String more) {
+        List<String> lines = new ArrayList<>(summary.lines(layout, more));
+        if (layout == Layout.LEADING) {
+            for (List<String> part : List.of(summary.rest(), details.lines(), new RunLogReport(log).details())) {
+                lines.add("");
+                lines.addAll(part);
+            }
+            Optional<Verdict> worst = summary.verdicts().stream().findFirst();
+            worst.filter(verdict -> verdict.tone() != Tone.GOOD)
+                    .or(() -> ofChecks)
+                    .or(() -> worst)
+                    .ifPresent(verdict -> lines.add(verdict.text()));
+        }
+        Summary.withSingleGaps(lines).forEach(out::println);
+        out.flush();
+    }
+
+    /** Prints the summary without its set-up, and the details. */
+    public void print(PrintStream out) {
+        print(out, Layout.LEADING, "");
+    }
+
+    /** Returns a value that serializes as the JSON object. */
+    public Object toJson() {
+        return log.thresholds().inJson(new ExtendedObject(json.get(), fields));
+    }
+
+    /** Returns the page, without its provenance; {@code command} reproduces it. */
+    public Page page(String command) {
+        if (formerPage != null) {
+            return formerPage.apply(command);
+        }
+        List<Section> checks = new RunLogReport(log).section().stream().toList();
+        return details.page(
+                title, String.join("\n", summary.setUpLines(Layout.LEADING)), summary.blocks(), checks, command);
+    }
+
+    public SortedSet<Integer> revisions() {
+        return revisions;
+    }
+}

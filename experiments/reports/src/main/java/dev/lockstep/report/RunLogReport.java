@@ -1,0 +1,135 @@
+package dev.lockstep.report;
+
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
+import dev.lockstep.page.Section;
+import dev.lockstep.page.TextWriter;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.UndecidedRun;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports what a {@link RunLog} has collected, in every format. A new property of all results is added here. */
+final class RunLogReport {
+
+    private final RunLog log;
+    private final CheckSummary checks;
+    private final NoteReport notes;
+
+    RunLogReport(RunLog log) {
+        this.log = log;
+        this.checks = log.checks();
+        this.notes = new NoteReport(log.notes(), note -> true, log::nameOf);
+    }
+
+    /** Returns the verdict of the checks, or empty if no run counts. */
+    Optional<Verdict> verdict() {
+        return checks.runs().total() == 0
+                ? Optional.empty()
+                : Optional.of(Verdicts.of(checks, log.undecidedProbes() == 0 ? "runs" : "runs that count"));
+    }
+
+    /** Returns whether checks failed, and each time only because one threw an exception. */
+    boolean hasOnlyErrorsOfChecks() {
+        long thrown = checks.checks().stream()
+                .filter(check -> check.name().equals(FailedCode.OBSERVER))
+                .mapToLong(check -> check.runs().failed())
+                .sum();
+        return thrown > 0 && thrown == checks.runs().failed();
+    }
+
+    void addTo(Summary summary) {
+        summary.violations(violations())
+                .undecided(undecided())
+                .findings(RunSummary.notRun(checks))
+                .thresholds(log.thresholds())
+                .notes(notes.notes());
+    }
+
+    /** Returns the marks of a row whose runs have notes, such as {@code overload}; empty if it has none. */
+    String marks(Cell row) {
+        return notes.marks(RunLog.key(row));
+    }
+
+    /** Lists the failed runs that were retained, and counts the rest. */
+    List<String> violations() {
+        List<String> lines = new ArrayList<>();
+        for (FailedRun run : log.failed()) {
+            lines.add(log.name(run.cell(), run.seed()) + ": " + run.violation().text());
+        }
+        if (checks.runs().failed() > lines.size()) {
+            lines.add("and " + ReportNumbers.counted(checks.runs().failed() - lines.size(), "more failed run"));
+        }
+        return lines;
+    }
+
+    /** Lists the undecided checks of the runs that were retained, and counts the rest. */
+    List<String> undecided() {
+        UndecidedText.Summary summary = new UndecidedText.Summary();
+        log.undecided().forEach(run -> summary.add(log.name(run.cell(), run.seed()), run.checks()));
+        List<String> lines = summary.lines();
+        long more = checks.runs().undecided() - log.undecided().size();
+        if (more > 0) {
+            lines.add("and undecided checks in " + ReportNumbers.counted(more, "more run"));
+        }
+        return lines;
+    }
+
+    /** Returns the conditions of the measurement and the outcome of each check. */
+    List<String> details() {
+        List<String> lines = new ArrayList<>(TextWriter.lines(conditions()));
+        lines.addAll(CheckText.lines(checks));
+        return lines;
+    }
+
+    /** Returns the {@link #details} for a page, if there are any. */
+    Optional<Section> section() {
+        List<Block> blocks = new ArrayList<>(List.of(Verdicts.table(checks)));
+        if (!conditions().items().isEmpty()) {
+            blocks.add(conditions());
+        }
+        return verdict().map(verdict -> new Section(Report.CHECKS, blocks));
+    }
+
+    private Facts conditions() {
+        List<Fact> facts = new ArrayList<>(notes.facts());
+        if (log.undecidedProbes() > 0) {
+            facts.add(new Fact(
+                    "not counted",
+                    ReportNumbers.counted(log.undecidedProbes(), "run")
+                            + " that the search rejected, with undecided checks"));
+        }
+        return new Facts(facts);
+    }
+
+    /** Returns {@code checks}, {@code undecided} (a number of runs), {@code undecidedRuns} (the first of them), and the notes. */
+    Map<String, Object> fields() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("checks", checks);
+        json.put("undecided", checks.runs().undecided());
+        json.put(
+                "undecidedRuns",
+                log.undecided().stream().map(RunLogReport::toJson).toList());
+        json.putAll(notes.fields());
+        return json;
+    }
+
+    private static Map<String, Object> toJson(UndecidedRun run) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("cell", run.cell().index());
+        json.put("parameters", run.cell().parameters());
+        json.put("seed", run.seed());
+        json.put("checks", run.checks());
+        return json;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.report;
+
+import com.google.common.base.Strings;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.network.Topology;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.DefaultWorkload;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Shard;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Renewals;
+import dev.lockstep.workload.Trace;
+import dev.lockstep.workload.Workload;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The first line of a summary: protocol, nodes, network, load, faults, duration and seeds. What differs among the rows is left to the table. */
+@Internal
+public final class SetUpText {
+
+    /** The fields whose values the line gives in its own words. */
+    private static final List<String> STATED = List.of("protocol", "nodes", "duration", "workload.openLoop.rate");
+
+    private SetUpText() {}
+
+    /** Describes the runs of a sweep, including the parameters that all its cells share. */
+    public static String of(SweepPlan plan) {
+        return of(plan, SetUpText::load);
+    }
+
+    /** Like {@link #of(SweepPlan)}, for a study that chooses the load itself. */
+    public static String of(SweepPlan plan, Function<Scenario, String> load) {
+        String fixed = CellNames.text(
+                plan.cells().get(0),
+                plan.fixed().stream()
+                        .filter(axis -> !STATED.contains(axis.path()))
+                        .toList());
+        String shard = plan.shard().equals(Shard.WHOLE)
+                ? ""
+                : ", shard " + plan.shard().text();
+        return of(plan.name(), plan.cells().stream().map(Cell::scenario).toList(), load, plan.seeds())
+                + shard
+                + (fixed.isEmpty() ? "" : "; " + fixed);
+    }
+
+    /** Describes the runs of some scenarios with the same seeds. */
+    public static String of(String name, List<Scenario> scenarios, Seeds seeds) {
+        return of(name, scenarios, SetUpText::load, seeds);
+    }
+
+    /** Like {@link #of(String, List, Seeds)}, for a study that chooses the load itself. */
+    public static String of(String name, List<Scenario> scenarios, Function<Scenario, String> load, Seeds seeds) {
+        List<String> protocols =
+                scenarios.stream().map(Scenario::protocol).distinct().toList();
+        String parts = Stream.of(
+                        String.join(" | ", protocols),
+                        shared(scenarios, SetUpText::nodes),
+                        shared(scenarios, SetUpText::network),
+                        shared(scenarios, load),
+                        shared(scenarios, SetUpText::faults),
+                        shared(scenarios, scenario -> DurationText.format(scenario.duration())),
+                        (seeds.count() == 1 ? "seed " : "seeds ") + seeds)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        return name.equals("unnamed") || protocols.contains(name) ? parts : name + ": " + parts;
+    }
+
+    /** Returns the description that all scenarios have, or the few that they have, or else nothing. */
+    private static String shared(List<Scenario> scenarios, Function<Scenario, String> description) {
+        List<String> texts =
+                scenarios.stream().map(description).distinct().limit(3).toList();
+        if (texts.size() != 2) {
+            return texts.size() == 1 ? texts.get(0) : "";
+        }
+        // "3 or 5 nodes"
+        String unit = Strings.commonSuffix(texts.get(0), texts.get(1)).replaceFirst("^\\S*", "");
+        return texts.get(0).substring(0, texts.get(0).length() - unit.length()) + " or " + texts.get(1);
+    }
+
+    private static String nodes(Scenario scenario) {
+        return NumberFormats.counted(scenario.nodes(), "node")
+                + (scenario.groups() > 1 ? " in " + NumberFormats.counted(scenario.groups(), "group") : "");
+    }
+
+    private static String faults(Scenario scenario) {
+        return scenario.randomFaults() != null
+                ? "random faults"
+                : scenario.faults().faults().isEmpty()
+                        ? "no faults"
+                        : NumberFormats.counted(scenario.faults().faults().size(), "fault");
+    }
+
+    static String network(Scenario scenario) {
+        Topology topology = scenario.network().topology();
+        if (topology instanceof Topology.Regions regions) {
+            return NumberFormats.counted(
+                    Arrays.stream(regions.regionNumbers(scenario.cluster()))
+                            .distinct()
+                            .count(),
+                    "region");
+        }
+        return NumberFormats.significant(
+                        topology.longestRoundTrip(scenario.cluster()).toNanos() / 1e6, 2) + " ms round trip";
+    }
+
+    /** Describes the offered load of a scenario. */
+    static String load(Scenario scenario) {
+        if (scenario.clients() == 0 || scenario.workload().equals(OperationKinds.IDLE)) {
+            return "no load";
+        }
+        return load(scenario.workload(), scenario.clients()) + (DefaultWorkload.isUsedBy(scenario) ? " (default)" : "");
+    }
+
+    private static String load(Workload workload, int clients) {
+        if (workload instanceof OpenLoop open) {
+            return rate(open.rate());
+        } else if (workload instanceof ClosedLoop closed) {
+            return "closed loop of " + NumberFormats.counted(clients, "client")
+                    + (closed.outstanding() == 1 ? "" : " x " + NumberFormats.counted(closed.outstanding(), "request"));
+        } else if (workload instanceof Phases phases) {
+            return phases.phases().size() > 3
+                    ? phases.phases().size() + " phases of load"
+                    : phases.phases().stream()
+                            .map(phase -> load(phase, clients))
+                            .collect(Collectors.joining(" then "));
+        } else if (workload instanceof Renewals renewals) {
+            return NumberFormats.counted(clients, "lease") + " renewed every " + DurationText.format(renewals.period())
+                    + (renewals.load() == null ? "" : " and " + load(renewals.load(), clients));
+        }
+        return workload instanceof Trace ? "a recorded trace" : "scripted operations";
+    }
+
+    private static String rate(Rate rate) {
+        if (rate instanceof Rate.Ramp ramp) {
+            return range(ramp.from(), ramp.to());
+        } else if (rate instanceof Rate.Stairs stairs) {
+            return range(stairs.from(), stairs.from() + stairs.steps() * stairs.step());
+        } else if (rate instanceof Rate.Spike spike) {
+            return range(spike.base(), spike.peak());
+        } else if (rate instanceof Rate.Burst burst) {
+            return range(burst.base(), burst.peak());
+        }
+        return EstimateText.of(((Rate.Steady) rate).perSecond()) + " op/s";
+    }
+
+    private static String range(double from, double to) {
+        return EstimateText.of(from) + " to " + EstimateText.of(to) + " op/s";
+    }
+}

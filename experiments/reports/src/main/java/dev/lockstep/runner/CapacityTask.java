@@ -1,0 +1,109 @@
+package dev.lockstep.runner;
+
+import dev.lockstep.report.CapacityReport;
+import dev.lockstep.report.FitRangeReport;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.SetUpText;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.saturation.CapacitySweep;
+import dev.lockstep.saturation.CellCapacity;
+import dev.lockstep.saturation.Saturation;
+import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.FitCells;
+import dev.lockstep.sweep.FitRange;
+import dev.lockstep.sweep.SweepPlan;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** A saturation search in each cell of a grid, and again under the alternatives of fitted costs. {@code saturate} has one cell. */
+public final class CapacityTask implements StudyTask {
+
+    private final SweepPlan grid;
+    private final Function<Scenario, SaturationPlan> planner;
+    private final CapacitySweep searches;
+    private final FitCells fits;
+    private final int workers;
+    private volatile boolean isStopped;
+    private List<CellCapacity> best = List.of();
+    private List<CellCapacity> others = List.of();
+
+    /**
+     * Validates the search of every cell.
+     *
+     * @param overFits whether to repeat the searches under the alternatives of fitted costs
+     */
+    public CapacityTask(SweepPlan grid, Function<Scenario, SaturationPlan> planner, int workers, boolean overFits) {
+        this.grid = grid;
+        this.planner = planner;
+        this.searches = new CapacitySweep(grid.cells(), planner);
+        this.fits = new FitCells(overFits ? grid.cells() : List.of());
+        this.workers = workers;
+    }
+
+    @Override
+    public Plan plan() {
+        return new Plan(grid.name(), SetUpText.of(grid, scenario -> "a search for the highest load"), grid.cells(), 0);
+    }
+
+    @Override
+    public Outcome run(RunLog log, EntryPoint entry) {
+        int more = fits.alternatives().size();
+        if (more > 0) {
+            StudyRunner.announceFits(more + (more == 1 ? " more search" : " more searches"), entry);
+        }
+        ProgressListener listener =
+                ProgressListener.both(ProgressListener.cancellingWhen(() -> isStopped), log.polling());
+        best = entry.expendable(() -> searches.run(
+                workers,
+                listener,
+                cell -> log.within(cell, grid.cells().size() == 1 ? "" : "cell-" + cell.index(), entry.recorder())));
+        if (more > 0) {
+            others = entry.expendable(() -> new CapacitySweep(fits.alternatives(), planner)
+                    .withoutCurves()
+                    .run(
+                            workers,
+                            listener,
+                            cell -> log.within(fits.reported(cell), "fit-" + cell.index(), entry.recorder())));
+        }
+        Outcome outcome =
+                new CapacityReport(grid, planner.apply(grid.cells().get(0).scenario()), best, log).outcome(others);
+        new FitRangeReport(
+                        grid.cells(),
+                        grid.varying(),
+                        best.stream().map(this::range).toList())
+                .addTo(outcome);
+        return outcome;
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+
+    /** Returns what the finished task found in each cell, under the best fit. */
+    public List<CellCapacity> cells() {
+        return best;
+    }
+
+    /** Returns the capacity of a cell under each fit. */
+    public FitRange range(CellCapacity cell) {
+        return fits.range(cell.cell(), FitRangeReport.CAPACITY, value(cell), other -> value(others.get(other.index())));
+    }
+
+    private static FitRange.Value value(CellCapacity cell) {
+        Saturation search = cell.saturation();
+        if (search == null) {
+            return FitRange.Value.FAILED;
+        } else if (!cell.sustainsLoad()) {
+            return FitRange.Value.absent("no load meets the bounds");
+        }
+        Estimate atLeast = new Estimate(
+                        search.seeds().size(), search.sustainedRate().orElseThrow(), null, null)
+                .marked(Estimate.Bound.LOWER, null);
+        return new FitRange.Value(Objects.requireNonNullElse(search.rate(), atLeast), null);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.lockstep.runner;
+
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.report.FitRangeReport;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.SweepOutput;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FitSweep;
+import dev.lockstep.sweep.ShardThresholds;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.ThresholdOutcome;
+import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A study whose runs form a grid of cells and seeds: a sweep, comparison, diagnosis, benchmark suite or baseline. */
+public final class SweepTask implements StudyTask {
+
+    private final SweepExecution execution;
+    private final SweepPlan plan;
+    private final SweepOutput output;
+    private FitSweep fits;
+    private Thresholds thresholds = Thresholds.none();
+    private @Nullable Path directory;
+    private boolean isResumed;
+    private @Nullable SweepResult result;
+
+    public SweepTask(SweepExecution execution, SweepOutput output) {
+        this.execution = execution;
+        this.plan = execution.plan();
+        this.output = output;
+        this.fits = new FitSweep(execution, false);
+    }
+
+    /** Evaluates every run against thresholds. */
+    public SweepTask evaluating(Thresholds bounds) {
+        thresholds = bounds;
+        return this;
+    }
+
+    /** Sets whether to repeat the runs under the alternatives of fitted costs. */
+    public SweepTask overFits(boolean isWanted) {
+        fits = new FitSweep(execution, isWanted);
+        return this;
+    }
+
+    /** Saves the runs in a directory, if one is given, and optionally resumes the sweep that it has. */
+    public SweepTask savingTo(@Nullable Path out, boolean resumes) {
+        directory = out;
+        isResumed = resumes;
+        return this;
+    }
+
+    @Override
+    public Plan plan() {
+        return new Plan(plan.name(), output.setUp(plan), plan.cells(), plan.runs());
+    }
+
+    @Override
+    public Outcome run(RunLog log, EntryPoint entry) {
+        log.evaluating(thresholds).expect(plan.runs() + fits.runs());
+        execution.preparing(thresholds::prepare);
+        if (directory != null) {
+            log.savingTo(SweepFolder.capsules(directory));
+        }
+        if (fits.runs() > 0) {
+            StudyRunner.announceFits(
+                    (plan.choice().until() == null ? "" : "up to ") + NumberFormats.counted(fits.runs(), "more run"),
+                    entry);
+        }
+        long startNanos = System.nanoTime();
+        SweepResult best = runAndSave(run -> completed(run, log, entry), entry);
+        double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+        SweepResult all = entry.expendable(() -> fits.runAfter(best, directory, isResumed, entry::status, run -> {
+            Cell cell = fits.cells().reported(run.cell());
+            log.add(cell, cell, run.result(), run.capsule(), "fit-" + run.cell().index());
+        }));
+        result = all;
+        return outcome(all, wallSeconds, log);
+    }
+
+    private void completed(SweepRun run, RunLog log, EntryPoint entry) {
+        if (execution.isNew(run)) {
+            execution
+                    .takeReal(run)
+                    .ifPresentOrElse(
+                            real -> entry.recorder()
+                                    .add(run.cell().scenario(), run.cell().parameters(), real),
+                            () -> entry.recorder().completed(run));
+        }
+        output.completed(run);
+        log.add(run, "cell-" + run.cell().index());
+    }
+
+    private SweepResult runAndSave(SweepSink sink, EntryPoint entry) {
+        Path out = directory;
+        if (out == null) {
+            return execute(sink, entry);
+        }
+        return entry.locking(out, lock -> {
+            try (SweepFolder files = fits.open(lock, isResumed, entry::status)) {
+                SweepSink saving = files.saving(execution, isResumed, entry::status, sink);
+                ShardThresholds.write(
+                        out,
+                        plan,
+                        thresholds.outcomes().stream()
+                                .map(ThresholdOutcome::threshold)
+                                .toList());
+                SweepResult saved = execute(saving, entry);
+                files.finish(saved, output.columns());
+                output.saved(out);
+                return saved;
+            }
+        });
+    }
+
+    private SweepResult execute(SweepSink sink, EntryPoint entry) {
+        Supplier<SweepResult> runs = () -> execution.run(sink, cell -> entry.follow(cell.scenario()));
+        return execution.isSimulatedLocally() ? entry.expendable(runs) : runs.get();
+    }
+
+    private Outcome outcome(SweepResult all, double wallSeconds, RunLog log) {
+        Outcome outcome = output.outcome(all, wallSeconds, log);
+        if (!all.isComplete()) {
+            outcome.interrupted("interrupted: " + NumberFormats.countedOf(all.runs(), plan.runs(), "run"));
+        } else if (!fits.isComplete()) {
+            outcome.interrupted("interrupted: runs of the equally good fits are missing");
+        }
+        List<String> metrics = fits.runs() == 0 ? List.of() : output.metrics(all);
+        new FitRangeReport(
+                        plan.cells(),
+                        plan.varying(),
+                        metrics.stream()
+                                .flatMap(metric -> all.cells().stream()
+                                        .filter(cell -> cell.runs() > 0)
+                                        .map(cell -> fits.range(cell, metric)))
+                                .toList())
+                .addTo(outcome);
+        outcome.summary().notes(execution.versionNotes());
+        return outcome.fingerprint(all.fingerprint());
+    }
+
+    @Override
+    public void stop() {
+        fits.stop();
+    }
+
+    /** Returns the result of the finished task, including the checks of the runs under other fits. */
+    public SweepResult result() {
+        return Objects.requireNonNull(result);
+    }
+
+    public FitSweep fits() {
+        return fits;
+    }
+}

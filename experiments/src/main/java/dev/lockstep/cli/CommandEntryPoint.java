@@ -1,0 +1,110 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.Summary;
+import dev.lockstep.report.SweepLines;
+import dev.lockstep.runner.EntryPoint;
+import dev.lockstep.runner.StudyRunner;
+import dev.lockstep.runner.StudyTask;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.DirectoryLock;
+import dev.lockstep.sweep.Cell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A command that runs a study: it prints the set-up at once, records the runs, and prints the outcome in the requested formats. */
+@Internal
+public final class CommandEntryPoint implements EntryPoint {
+
+    private final CommandSession session;
+    private Recorder recorder = Recorder.none();
+    private volatile ProgressDisplay progress;
+
+    private CommandEntryPoint(CommandSession session) {
+        this.session = session;
+        this.progress = ProgressDisplay.ofSweep(session);
+    }
+
+    /** Runs a study, prints its outcome and writes its reports. {@link ExitCode#of} gives the exit code. */
+    public static Outcome run(StudyTask task, CommandSession session) {
+        return StudyRunner.run(task, new CommandEntryPoint(session));
+    }
+
+    @Override
+    public ProgressListener begin(StudyTask.Plan plan) {
+        recorder = session.startRecording(plan.name(), plan.runs() == 0 ? null : plan.runs());
+        new Summary().setUp(plan.setUp()).setUpLines(session.layout()).forEach(session::status);
+        if (session.isJson()) {
+            SweepLines.notes(plan.rows().stream().map(Cell::scenario).toList()).forEach(this::status);
+        }
+        ProgressDisplay ofRuns = progress;
+        return (runs, planned, events) -> {
+            if (progress == ofRuns) {
+                ofRuns.reached(runs, Math.max(runs, planned), events);
+            }
+        };
+    }
+
+    @Override
+    public Outcome execute(Supplier<Outcome> work, Runnable stop) {
+        session.onInterrupt(stop);
+        try {
+            return work.get();
+        } finally {
+            progress.close();
+        }
+    }
+
+    @Override
+    public void end(StudyTask.Plan plan, Outcome outcome) {
+        session.print(outcome);
+    }
+
+    @Override
+    public Recorder recorder() {
+        return recorder;
+    }
+
+    @Override
+    public Path capsules(StudyTask.Plan plan) {
+        return Path.of("");
+    }
+
+    @Override
+    public String command(Scenario scenario, List<String> arguments) {
+        return CommandLines.withProtocols(arguments);
+    }
+
+    @Override
+    public String hint(String option, String method) {
+        return option;
+    }
+
+    @Override
+    public void status(String line) {
+        session.messages().println(line);
+        session.messages().flush();
+    }
+
+    @Override
+    public <T> T locking(Path directory, Function<DirectoryLock, T> work) {
+        return work.apply(session.outputLock(directory));
+    }
+
+    @Override
+    public <T> T expendable(Supplier<T> work) {
+        return session.expendable(work);
+    }
+
+    @Override
+    public ProgressListener follow(Scenario scenario) {
+        progress.close();
+        progress = ProgressDisplay.ofRun(session, scenario.name());
+        return progress;
+    }
+}

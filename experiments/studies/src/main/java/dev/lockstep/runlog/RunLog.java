@@ -1,0 +1,261 @@
+package dev.lockstep.runlog;
+
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.NoteCounts;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.sweep.UndecidedRun;
+import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every run of a study: its checks, notes and thresholds, the capsule of a failure, and the progress. Runs may be added from any
+ * thread. Except for ties among the worst values of a threshold, the content does not depend on their order.
+ */
+public final class RunLog {
+
+    private static final int MAX_LISTED = 20;
+
+    /** Identifies a run. */
+    public record RunId(Cell cell, long seed) {}
+
+    private static final Comparator<RunId> ORDER = Comparator.comparingInt((RunId run) -> run.cell.index())
+            .thenComparingLong(RunId::seed)
+            .thenComparing(run -> run.cell.text());
+
+    /** The parameters that all rows share, which no name repeats. */
+    private final Map<String, String> shared;
+
+    private final Map<String, String> namesByKey = new HashMap<>();
+    private final NoteCounts notes = new NoteCounts();
+    private final NavigableMap<RunId, FailedRun> failed = new TreeMap<>(ORDER);
+    private final NavigableMap<RunId, Path> saved = new TreeMap<>(ORDER);
+    private final NavigableMap<RunId, UndecidedRun> undecided = new TreeMap<>(ORDER);
+    private final Map<String, RunId> worstByName = new LinkedHashMap<>();
+    private CheckSummary checks = CheckSummary.EMPTY;
+    private Thresholds thresholds = Thresholds.none();
+    private @Nullable Path capsules;
+    private ProgressListener progress = ProgressListener.NONE;
+    private long plannedRuns;
+    private long runs;
+    private long events;
+    private long undecidedProbes;
+
+    /** Creates the log of a study whose table has a row for each of these cells. */
+    public RunLog(List<Cell> rows) {
+        shared = new LinkedHashMap<>(rows.isEmpty() ? Map.of() : rows.get(0).parameters());
+        rows.forEach(row -> shared.entrySet().retainAll(row.parameters().entrySet()));
+    }
+
+    /** Returns the checks of a finished sweep as a log, which has no notes. */
+    public static RunLog of(SweepResult sweep) {
+        RunLog log = new RunLog(sweep.plan().cells());
+        log.checks = sweep.checks();
+        sweep.failures().forEach(run -> log.failed.put(new RunId(run.cell(), run.seed()), run));
+        sweep.undecidedRuns().forEach(run -> log.undecided.put(new RunId(run.cell(), run.seed()), run));
+        return log;
+    }
+
+    /** Evaluates each run that is added from now on. */
+    public RunLog evaluating(Thresholds bounds) {
+        thresholds = bounds;
+        return this;
+    }
+
+    /** Saves a capsule for each failed run in a directory, which is created at the first failure. */
+    public RunLog savingTo(Path directory) {
+        capsules = directory;
+        return this;
+    }
+
+    /** Reports the number of runs after each one. {@code planned} is 0 if the total is not known. */
+    public RunLog reportingTo(ProgressListener listener, long planned) {
+        progress = listener;
+        plannedRuns = planned;
+        return this;
+    }
+
+    /** Corrects the planned number of runs. */
+    public void expect(long planned) {
+        plannedRuns = planned;
+    }
+
+    /** Adds a run of the row that its cell is. {@code qualifier} distinguishes its capsule from those of the other rows. */
+    public void add(SweepRun run, String qualifier) {
+        add(run.cell(), run.cell(), run.result(), run.capsule(), qualifier);
+    }
+
+    /**
+     * Adds a run.
+     *
+     * @param row the cell by which notes name the run
+     * @param cell the same with any further parameters of this run, such as the load of a probe
+     */
+    public synchronized void add(Cell row, Cell cell, RunResult result, @Nullable Capsule capsule, String qualifier) {
+        namesByKey.computeIfAbsent(key(row), unseen -> name(row));
+        notes.add(key(row), cell.scenario(), result);
+        addChecks(cell, result, capsule, qualifier);
+        String name = name(cell, result.seed());
+        thresholds.addSimulated(cell.scenario(), result, Map.of(), name);
+        worstByName.put(name, new RunId(cell, result.seed()));
+        worstByName.keySet().retainAll(thresholds.worstRuns());
+        advance(result);
+    }
+
+    /**
+     * Returns the sink for the search in one row. A probe that the search rejected says nothing about the result, so it adds no
+     * note and no undecided check. A failed check still counts.
+     */
+    public SweepSink within(Cell row, String qualifier, SweepSink next) {
+        return new SweepSink() {
+            @Override
+            public void completed(SweepRun run) {
+                next.completed(run);
+                add(row, inside(row, run.cell()), run.result(), run.capsule(), qualifier);
+            }
+
+            @Override
+            public void rejected(SweepRun run) {
+                next.completed(run);
+                addRejected(inside(row, run.cell()), run, qualifier);
+            }
+        };
+    }
+
+    private static Cell inside(Cell row, Cell probe) {
+        Map<String, String> parameters = new LinkedHashMap<>(row.parameters());
+        parameters.putAll(probe.parameters());
+        return new Cell(row.index(), parameters, probe.scenario(), probe.scenarioHash());
+    }
+
+    private synchronized void addRejected(Cell cell, SweepRun run, String qualifier) {
+        if (run.result().held() && !run.result().isDecided()) {
+            undecidedProbes++;
+        } else {
+            addChecks(cell, run.result(), run.capsule(), qualifier);
+        }
+        advance(run.result());
+    }
+
+    private void addChecks(Cell cell, RunResult result, @Nullable Capsule capsule, String qualifier) {
+        checks = checks.plus(result.checks());
+        RunId id = new RunId(cell, result.seed());
+        if (!result.held()) {
+            list(
+                    failed,
+                    id,
+                    new FailedRun(cell, result.seed(), result.violations().get(0)));
+        } else if (!result.isDecided()) {
+            list(undecided, id, new UndecidedRun(cell, result.seed(), result.undecided()));
+        }
+        if (capsule != null && capsules != null) {
+            list(saved, id, capsule.write(capsules, qualifier));
+        }
+    }
+
+    private static <T> void list(NavigableMap<RunId, T> first, RunId id, T run) {
+        first.put(id, run);
+        if (first.size() > MAX_LISTED) {
+            first.pollLastEntry();
+        }
+    }
+
+    private void advance(RunResult result) {
+        runs++;
+        events += result.events();
+        progress.reached(runs, plannedRuns, events);
+    }
+
+    /** Returns the key of a row in {@link #notes} and in JSON, which is empty if the study has no parameters. */
+    public static String key(Cell row) {
+        return row.parameters().isEmpty() ? "" : row.text();
+    }
+
+    /** Returns the name of the row that has this {@link #key}. */
+    public synchronized String nameOf(String key) {
+        return namesByKey.getOrDefault(key, key);
+    }
+
+    /** Names a cell by the parameters that vary, such as {@code nodes=5 network.loss=0.01}. An arm has only its name. */
+    public String name(Cell cell) {
+        return cell.parameters().entrySet().stream()
+                .filter(parameter -> !shared.entrySet().contains(parameter))
+                .map(parameter -> parameter.getKey().equals(ArmGrid.ARM)
+                                || parameter.getKey().equals(ArmGrid.VARIANT)
+                        ? parameter.getValue()
+                        : parameter.getKey() + "=" + parameter.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Names a run by its cell and seed. */
+    public String name(Cell cell, long seed) {
+        String name = name(cell);
+        return (name.isEmpty() ? "" : name + ", ") + "seed " + seed;
+    }
+
+    public synchronized CheckSummary checks() {
+        return checks;
+    }
+
+    /** Returns the notes by {@link #key}. Read them after the last run. */
+    public NoteCounts notes() {
+        return notes;
+    }
+
+    /** Returns the directory for the files that repeat a run. */
+    public Path capsules() {
+        return Objects.requireNonNull(capsules);
+    }
+
+    public Thresholds thresholds() {
+        return thresholds;
+    }
+
+    /** Returns the listener that a long run polls. */
+    public ProgressListener polling() {
+        return ProgressListener.polling(progress::poll);
+    }
+
+    /** Returns the first runs in which a check failed. */
+    public synchronized List<FailedRun> failed() {
+        return List.copyOf(failed.values());
+    }
+
+    /** Returns the first runs with an undecided check and no failed one. */
+    public synchronized List<UndecidedRun> undecided() {
+        return List.copyOf(undecided.values());
+    }
+
+    /** Returns the first failed run that has a capsule, and the path of that. */
+    public synchronized Optional<Map.Entry<RunId, Path>> firstSaved() {
+        return Optional.ofNullable(saved.firstEntry());
+    }
+
+    /** Returns the worst run of each threshold that was crossed. */
+    public synchronized List<RunId> worstRuns() {
+        return List.copyOf(worstByName.values());
+    }
+
+    /** Returns the number of rejected probes that had an undecided check, which {@link #checks} omits. */
+    public synchronized long undecidedProbes() {
+        return undecidedProbes;
+    }
+}
