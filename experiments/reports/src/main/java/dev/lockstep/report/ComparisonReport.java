@@ -15,6 +15,7 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.NumericAxis;
 import dev.lockstep.sweep.SweepResult;
 import java.io.PrintStream;

@@ -4,6 +4,7 @@ import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.SweepResult;
 import java.util.ArrayList;
 import java.util.List;

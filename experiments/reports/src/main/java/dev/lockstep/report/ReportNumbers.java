@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ final class ReportNumbers {
     private static final double PERCENT = 100;
 
     /** The placeholder for an absent value. */
-    static final String NONE = "–";
+    static final String NONE = EstimateText.NONE;
 
     /** Precedes a value that is only a lower bound. */
     static final String ABOVE = "above ";

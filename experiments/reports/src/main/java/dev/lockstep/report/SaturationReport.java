@@ -16,6 +16,7 @@ import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.SweepPlan;

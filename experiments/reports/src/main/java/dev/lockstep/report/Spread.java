@@ -6,7 +6,7 @@ import dev.lockstep.data.Default;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -96,10 +96,10 @@ public record Spread(
     }
 
     /** Computes the statistics of one or more values that may be lower bounds. */
-    static Spread ofObservations(List<Observation> sample) {
-        Spread lowest = of(sample.stream().mapToDouble(Observation::value).toArray());
+    static Spread ofObservations(List<Measured> sample) {
+        Spread lowest = of(sample.stream().mapToDouble(Measured::value).toArray());
         Spread highest =
-                of(sample.stream().mapToDouble(Observation::highestPossible).toArray());
+                of(sample.stream().mapToDouble(Measured::highestPossible).toArray());
         return lowest.withLowerBounds(List.copyOf(Maps.difference(lowest.byName(), highest.byName())
                 .entriesDiffering()
                 .keySet()));

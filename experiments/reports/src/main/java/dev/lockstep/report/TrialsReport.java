@@ -20,7 +20,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -363,12 +363,12 @@ public record TrialsReport(
      * not 0.
      */
     private static SortedMap<String, Spread> metricSpreads(List<RunResult> results) {
-        SortedMap<String, List<Observation>> columns = new TreeMap<>(NameOrder.INSTANCE);
+        SortedMap<String, List<Measured>> columns = new TreeMap<>(NameOrder.INSTANCE);
         for (RunResult result : results) {
             boolean hasOperations = result.operations().invoked() > 0;
             MetricValues.of(result).forEach((name, value) -> {
                 if (result.measures().containsKey(name) || (hasOperations && CLIENT_METRICS.contains(name))) {
-                    columns.computeIfAbsent(name, unseen -> new ArrayList<>()).add(Observation.of(value));
+                    columns.computeIfAbsent(name, unseen -> new ArrayList<>()).add(Measured.of(value));
                 }
             });
         }

@@ -10,7 +10,7 @@ import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ class TradeOffsTest {
 
     @Test
     void aLatencyThatDependsOnTheLeadersRegionIsNotRanked() {
-        Score elected = twice(new Observation(150, false, 0, true));
+        Score elected = twice(new Measured(150, false, 0, true));
         assertThat(ScoreText.of(elected)).isEqualTo("150 (unreliable)");
         assertThat(conclusions(score(LATENCY_P50, 140, 140), elected))
                 .startsWith("These seeds do not show")
@@ -113,13 +113,13 @@ class TradeOffsTest {
 
     @Test
     void aLeadMustExceedACliff() {
-        Score nearCliff = twice(new Observation(2, false, 5, false));
+        Score nearCliff = twice(new Measured(2, false, 5, false));
         assertThat(conclusions(nearCliff, score(LATENCY_P50, 4, 4))).startsWith("These seeds do not show");
         assertThat(conclusions(nearCliff, score(LATENCY_P50, 40, 40)))
                 .isEqualTo("a has the lowest median latency; b takes longer.");
     }
 
-    private static Score twice(Observation median) {
+    private static Score twice(Measured median) {
         return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), "", 2, false);
     }
 
@@ -131,10 +131,10 @@ class TradeOffsTest {
         return new Score(criterion, bySeed(values), reason, 2, false);
     }
 
-    private static SortedMap<Long, Observation> bySeed(double... values) {
-        SortedMap<Long, Observation> bySeed = new TreeMap<>();
+    private static SortedMap<Long, Measured> bySeed(double... values) {
+        SortedMap<Long, Measured> bySeed = new TreeMap<>();
         for (double value : values) {
-            bySeed.put(bySeed.size() + 1L, Observation.of(value));
+            bySeed.put(bySeed.size() + 1L, Measured.of(value));
         }
         return bySeed;
     }

@@ -6,8 +6,8 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import dev.lockstep.sweep.Observation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,8 +71,8 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         Objective second = objectives.get(1);
         List<Point> points = new ArrayList<>();
         for (Cell cell : cells) {
-            List<Observation> firsts = samples.of(cell, first.measure());
-            List<Observation> seconds = samples.of(cell, second.measure());
+            List<Measured> firsts = samples.of(cell, first.measure());
+            List<Measured> seconds = samples.of(cell, second.measure());
             if (!firsts.isEmpty() && !seconds.isEmpty()) {
                 points.add(new Point(cell, estimate(firsts), estimate(seconds), Place.FRONT));
             }
@@ -113,8 +113,8 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
                         + " to choose");
             }
             for (Cell cell : cells) {
-                List<Observation> values = samples.of(cell, objective.measure());
-                if (values.stream().anyMatch(Observation::isLowerBound)) {
+                List<Measured> values = samples.of(cell, objective.measure());
+                if (values.stream().anyMatch(Measured::isLowerBound)) {
                     warnings.add(cell.text() + " is not on the front: " + name + " is only a lower bound");
                 }
                 int present = values.size();
@@ -145,7 +145,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
      */
     private static boolean isDominated(List<Objective> objectives, Cell cell, Cell other, Samples samples) {
         return objectives.stream().anyMatch(objective -> {
-            List<List<Observation>> values = samples.paired(List.of(cell, other), objective.measure());
+            List<List<Measured>> values = samples.paired(List.of(cell, other), objective.measure());
             if (values.get(0).isEmpty()) {
                 return false;
             }
@@ -156,7 +156,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         });
     }
 
-    private static Estimate estimate(List<Observation> values) {
+    private static Estimate estimate(List<Measured> values) {
         return MetricSample.of(values).estimate(Metric.Unit.NUMBER);
     }
 }

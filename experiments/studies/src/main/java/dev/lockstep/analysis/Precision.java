@@ -6,8 +6,8 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellStopping;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -99,7 +99,7 @@ public final class Precision implements CellStopping {
 
     @Override
     public boolean isEnough(SweepRun run) {
-        Observation value = run.result().held() ? Observation.allOf(run).get(measure.figure()) : null;
+        Measured value = run.result().held() ? Measured.allOf(run).get(measure.figure()) : null;
         return cells.get(run.cell().index()).addAndTest(value);
     }
 
@@ -156,7 +156,7 @@ public final class Precision implements CellStopping {
          * Records a run and returns whether the cell can stop. A cell that never reports the metric, or has a lower bound, stops after the
          * minimum sample size.
          */
-        private boolean addAndTest(@Nullable Observation value) {
+        private boolean addAndTest(@Nullable Measured value) {
             runs++;
             if (value != null) {
                 sample.add(value);

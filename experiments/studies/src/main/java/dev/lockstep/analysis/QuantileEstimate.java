@@ -1,7 +1,7 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.math3.distribution.BinomialDistribution;
@@ -33,10 +33,10 @@ public record QuantileEstimate(
     }
 
     /** Estimates a quantile from a non-empty sample that may include lower bounds. */
-    static QuantileEstimate of(List<Observation> sample, double share) {
+    static QuantileEstimate of(List<Measured> sample, double share) {
         QuantileEstimate lowest = of(Samples.numbers(sample), share);
         QuantileEstimate highest =
-                of(sample.stream().mapToDouble(Observation::highestPossible).toArray(), share);
+                of(sample.stream().mapToDouble(Measured::highestPossible).toArray(), share);
         return lowest.equals(highest)
                 ? lowest
                 : new QuantileEstimate(share, lowest.value, null, highest.value > lowest.value);

@@ -1,7 +1,7 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.ThresholdMeasure;
@@ -20,7 +20,7 @@ final class Samples {
     private record Key(int cell, String metric) {}
 
     private final List<ThresholdMeasure> measures;
-    private final Map<Key, Map<Long, Observation>> observations = new HashMap<>();
+    private final Map<Key, Map<Long, Measured>> observations = new HashMap<>();
     private final int[] runs;
 
     Samples(SweepPlan plan, List<ThresholdMeasure> measures) {
@@ -33,9 +33,9 @@ final class Samples {
             return;
         }
         runs[run.cell().index()]++;
-        Map<String, Observation> all = Observation.allOf(run);
+        Map<String, Measured> all = Measured.allOf(run);
         for (ThresholdMeasure measure : measures) {
-            Observation observation = all.get(measure.figure());
+            Measured observation = all.get(measure.figure());
             if (observation != null) {
                 bySeed(run.cell(), measure).put(run.result().seed(), observation);
             }
@@ -43,12 +43,12 @@ final class Samples {
     }
 
     /** Returns the values of a metric in a cell, in seed order. */
-    List<Observation> of(Cell cell, ThresholdMeasure measure) {
+    List<Measured> of(Cell cell, ThresholdMeasure measure) {
         return List.copyOf(bySeed(cell, measure).values());
     }
 
     /** Returns one list of values per cell, restricted to the seeds for which all given cells have the metric. */
-    List<List<Observation>> paired(List<Cell> cells, ThresholdMeasure measure) {
+    List<List<Measured>> paired(List<Cell> cells, ThresholdMeasure measure) {
         List<Long> shared = new ArrayList<>(bySeed(cells.get(0), measure).keySet());
         cells.forEach(cell -> shared.retainAll(bySeed(cell, measure).keySet()));
         return cells.stream()
@@ -59,11 +59,11 @@ final class Samples {
                 .toList();
     }
 
-    static double[] numbers(List<Observation> sample) {
-        return sample.stream().mapToDouble(Observation::value).toArray();
+    static double[] numbers(List<Measured> sample) {
+        return sample.stream().mapToDouble(Measured::value).toArray();
     }
 
-    private Map<Long, Observation> bySeed(Cell cell, ThresholdMeasure measure) {
+    private Map<Long, Measured> bySeed(Cell cell, ThresholdMeasure measure) {
         return observations.computeIfAbsent(new Key(cell.index(), measure.figure()), unseen -> new LinkedHashMap<>());
     }
 

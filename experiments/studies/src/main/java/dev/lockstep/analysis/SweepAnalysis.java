@@ -5,7 +5,7 @@ import dev.lockstep.comparison.ControlComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -134,12 +134,12 @@ public final class SweepAnalysis implements SweepSink {
         if (needsCellEstimates()) {
             for (ThresholdMeasure measure : measures) {
                 for (Cell cell : plan.cells()) {
-                    List<Observation> values = samples.of(cell, measure);
+                    List<Measured> values = samples.of(cell, measure);
                     if (!values.isEmpty()) {
                         all.add(new CellEstimates(
                                 cell,
                                 measure.name(),
-                                questions.isBootstrap() && values.stream().noneMatch(Observation::isLowerBound)
+                                questions.isBootstrap() && values.stream().noneMatch(Measured::isLowerBound)
                                         ? Bootstrap.ofMean(Samples.numbers(values))
                                         : null,
                                 questions.quantiles().stream()

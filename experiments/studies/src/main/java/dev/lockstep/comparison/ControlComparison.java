@@ -2,7 +2,7 @@ package dev.lockstep.comparison;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -47,7 +47,7 @@ public final class ControlComparison implements SweepSink {
     @Override
     public void completed(SweepRun run) {
         if (run.result().held()) {
-            Map<String, Observation> metrics = Observation.allOf(run);
+            Map<String, Measured> metrics = Measured.allOf(run);
             // Throughput is retained because it shows whether a cell had operations.
             metrics.keySet()
                     .removeIf(name -> !measures.contains(name) && !name.equals(RunFigures.OPERATIONS_PER_SECOND));

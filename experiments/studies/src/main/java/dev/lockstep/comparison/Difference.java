@@ -3,7 +3,7 @@ package dev.lockstep.comparison;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -86,14 +86,13 @@ public record Difference(
         return ofObservations(
                 measure,
                 arm,
-                first.stream().map(Observation::of).toList(),
-                other.stream().map(Observation::of).toList());
+                first.stream().map(Measured::of).toList(),
+                other.stream().map(Measured::of).toList());
     }
 
     /** Like {@link #of}, and accounts for lower bounds and unreliable intervals. */
     @Internal
-    public static Difference ofObservations(
-            String measure, String arm, List<Observation> first, List<Observation> other) {
+    public static Difference ofObservations(String measure, String arm, List<Measured> first, List<Measured> other) {
         PairedSample sample = new PairedSample();
         for (int i = 0; i < first.size(); i++) {
             sample.add(i, first.get(i), other.get(i));

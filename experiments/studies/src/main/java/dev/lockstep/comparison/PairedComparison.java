@@ -6,7 +6,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -59,7 +59,7 @@ public final class PairedComparison implements SweepSink {
                     inGrid(run.cell()),
                     run.cell().index() % arms.size(),
                     run.result().seed(),
-                    Observation.allOf(run));
+                    Measured.allOf(run));
         }
     }
 

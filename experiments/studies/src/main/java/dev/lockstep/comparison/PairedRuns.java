@@ -2,8 +2,8 @@ package dev.lockstep.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.NumericAxis;
-import dev.lockstep.sweep.Observation;
 import dev.lockstep.sweep.RunFigures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,7 @@ final class PairedRuns {
     private final List<Axis> axes;
     private final List<String> arms;
     /** Indexed by cell (in insertion order), then arm, then seed. */
-    private final Map<Map<String, String>, List<Map<Long, Map<String, Observation>>>> cells = new LinkedHashMap<>();
+    private final Map<Map<String, String>, List<Map<Long, Map<String, Measured>>>> cells = new LinkedHashMap<>();
 
     private final List<Caveat> workloads = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class PairedRuns {
      *
      * @param parameters the parameters of the run's cell
      */
-    void add(Map<String, String> parameters, int arm, long seed, Map<String, Observation> metrics) {
+    void add(Map<String, String> parameters, int arm, long seed, Map<String, Measured> metrics) {
         cell(parameters).get(arm).put(seed, new LinkedHashMap<>(metrics));
     }
 
@@ -109,14 +109,14 @@ final class PairedRuns {
         return caveats;
     }
 
-    private static boolean isIdle(Map<Long, Map<String, Observation>> runs) {
+    private static boolean isIdle(Map<Long, Map<String, Measured>> runs) {
         return runs.values().stream().noneMatch(run -> run.containsKey(RunFigures.OPERATIONS_PER_SECOND));
     }
 
     /** Returns the metrics that some runs of an arm or the baseline lack, grouped by explanation. */
     private Map<String, List<String>> missing(Collection<String> measures, Map<String, String> cell, int arm) {
         Map<String, List<String>> missing = new LinkedHashMap<>();
-        List<Map<Long, Map<String, Observation>>> runs = cell(cell);
+        List<Map<Long, Map<String, Measured>>> runs = cell(cell);
         for (String measure : measures) {
             long pairs = sample(measure, cell, arm).pairs();
             if (pairs < 2 || pairs < Math.max(runs.get(0).size(), runs.get(arm).size())) {
@@ -131,7 +131,7 @@ final class PairedRuns {
     }
 
     private String coverage(String measure, Map<String, String> cell, int arm) {
-        Collection<Map<String, Observation>> runs = cell(cell).get(arm).values();
+        Collection<Map<String, Measured>> runs = cell(cell).get(arm).values();
         long present = runs.stream().filter(run -> run.containsKey(measure)).count();
         return arms.get(arm)
                 + (runs.isEmpty()
@@ -139,9 +139,9 @@ final class PairedRuns {
                         : " has a value in " + present + " of " + runs.size() + " runs");
     }
 
-    private List<Map<Long, Map<String, Observation>>> cell(Map<String, String> parameters) {
+    private List<Map<Long, Map<String, Measured>>> cell(Map<String, String> parameters) {
         return cells.computeIfAbsent(parameters, key -> {
-            List<Map<Long, Map<String, Observation>>> runs = new ArrayList<>();
+            List<Map<Long, Map<String, Measured>>> runs = new ArrayList<>();
             arms.forEach(arm -> runs.add(new TreeMap<>()));
             return runs;
         });
@@ -149,13 +149,13 @@ final class PairedRuns {
 
     private PairedSample sample(String measure, Map<String, String> cell, int arm) {
         PairedSample sample = new PairedSample();
-        List<Map<Long, Map<String, Observation>>> runs = cells.get(cell);
+        List<Map<Long, Map<String, Measured>>> runs = cells.get(cell);
         if (runs == null) {
             return sample;
         }
         runs.get(0).forEach((seed, first) -> {
-            Observation inFirst = first.get(measure);
-            Observation inOther = metric(runs.get(arm), seed, measure);
+            Measured inFirst = first.get(measure);
+            Measured inOther = metric(runs.get(arm), seed, measure);
             if (inFirst != null && inOther != null) {
                 sample.add(seed, inFirst, inOther);
             }
@@ -163,7 +163,7 @@ final class PairedRuns {
         return sample;
     }
 
-    private static @Nullable Observation metric(Map<Long, Map<String, Observation>> runs, long seed, String measure) {
+    private static @Nullable Measured metric(Map<Long, Map<String, Measured>> runs, long seed, String measure) {
         return runs.getOrDefault(seed, Map.of()).get(measure);
     }
 

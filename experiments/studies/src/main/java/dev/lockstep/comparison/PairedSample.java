@@ -5,8 +5,8 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Estimate.Bound;
 import dev.lockstep.sweep.Estimate.Unreliable;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import dev.lockstep.sweep.Observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class PairedSample {
     /** The largest absolute value from which a difference was computed. */
     private double magnitude;
 
-    void add(long seed, Observation inFirst, Observation inOther) {
+    void add(long seed, Measured inFirst, Measured inOther) {
         magnitude = Math.max(magnitude, Math.max(Math.abs(inFirst.value()), Math.abs(inOther.value())));
         first.add(inFirst);
         other.add(inOther);
@@ -51,7 +51,7 @@ final class PairedSample {
         bySeed.forEach((seed, difference) -> {
             Double there = last.bySeed.get(seed);
             if (there != null) {
-                change.add(seed, Observation.of(difference), Observation.of(there));
+                change.add(seed, Measured.of(difference), Measured.of(there));
             }
         });
         return change;

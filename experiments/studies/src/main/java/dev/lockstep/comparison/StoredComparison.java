@@ -10,7 +10,7 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.DefaultRate;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.StoredRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,10 +164,10 @@ public final class StoredComparison {
     }
 
     /** Returns the metrics of a run, deriving the outcome fractions that older sweeps did not store. */
-    private static Map<String, Observation> values(StoredRun run) {
-        Map<String, Observation> values = new LinkedHashMap<>(run.observations());
+    private static Map<String, Measured> values(StoredRun run) {
+        Map<String, Measured> values = new LinkedHashMap<>(run.observations());
         MetricValues.outcomeShares(run.figures())
-                .forEach((name, share) -> values.putIfAbsent(name, Observation.of(share)));
+                .forEach((name, share) -> values.putIfAbsent(name, Measured.of(share)));
         return values;
     }
 

@@ -4,7 +4,7 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scorecard.CapacityExperiment.Step;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class ProtocolScores {
     void add(Trial trial) {
         trial.values.forEach((criterion, value) -> scores.put(
                 criterion,
-                score(criterion).with(trial.seed, trial.observations.getOrDefault(criterion, Observation.of(value)))));
+                score(criterion).with(trial.seed, trial.observations.getOrDefault(criterion, Measured.of(value)))));
         trial.absent.forEach(
                 (criterion, reason) -> scores.put(criterion, score(criterion).without(reason)));
         trial.lowerBounds.forEach(

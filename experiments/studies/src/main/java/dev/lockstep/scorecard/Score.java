@@ -2,8 +2,8 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import dev.lockstep.sweep.Observation;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Score(
         Criterion criterion,
-        SortedMap<Long, Observation> observations,
+        SortedMap<Long, Measured> observations,
         String whyAbsent,
         int seeds,
         boolean isLowerBound) {
@@ -31,11 +31,11 @@ public record Score(
     }
 
     Score with(long seed, double value) {
-        return with(seed, Observation.of(value));
+        return with(seed, Measured.of(value));
     }
 
-    Score with(long seed, Observation value) {
-        SortedMap<Long, Observation> more = new TreeMap<>(observations);
+    Score with(long seed, Measured value) {
+        SortedMap<Long, Measured> more = new TreeMap<>(observations);
         more.put(seed, value);
         return new Score(criterion, more, whyAbsent, seeds + 1, isLowerBound);
     }

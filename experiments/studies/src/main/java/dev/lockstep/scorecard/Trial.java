@@ -12,7 +12,7 @@ import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.SweepRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ final class Trial {
     final List<Criterion> lowerBounds = new ArrayList<>();
 
     /** The values whose intervals may be unreliable, with what their runs show about other seeds. */
-    final Map<Criterion, Observation> observations = new LinkedHashMap<>();
+    final Map<Criterion, Measured> observations = new LinkedHashMap<>();
 
     final List<CapacityExperiment.Step> curve = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
@@ -80,7 +80,7 @@ final class Trial {
             part.absent.forEach((criterion, reason) ->
                     absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
             part.observations.forEach((criterion, one) -> observations.put(
-                    criterion, addPart(observations.getOrDefault(criterion, Observation.of(0)), one, count)));
+                    criterion, addPart(observations.getOrDefault(criterion, Measured.of(0)), one, count)));
             runs.addAll(part.runs);
             lowerBounds.addAll(part.lowerBounds);
             notes.addAll(part.notes);
@@ -89,8 +89,8 @@ final class Trial {
         values.keySet().removeAll(absent.keySet());
     }
 
-    private static Observation addPart(Observation sum, Observation part, int parts) {
-        return new Observation(
+    private static Measured addPart(Measured sum, Measured part, int parts) {
+        return new Measured(
                 sum.value() + part.value() / parts,
                 false,
                 sum.cliff() + part.cliff() / parts,
@@ -143,7 +143,7 @@ final class Trial {
     void observe(Criterion criterion, SweepRun run, String metric) {
         Double value = values.get(criterion);
         if (value != null) {
-            observations.put(criterion, Observation.in(run, metric, value));
+            observations.put(criterion, Measured.in(run, metric, value));
         }
     }
 

@@ -120,14 +120,14 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
         return String.join(" ", words);
     }
 
-    Map<String, Observation> observations(Map<String, ? extends Number> values) {
-        Map<String, Observation> observations = new LinkedHashMap<>();
+    Map<String, Measured> observations(Map<String, ? extends Number> values) {
+        Map<String, Measured> observations = new LinkedHashMap<>();
         values.forEach((name, value) -> observations.put(name, observation(name, value)));
         return observations;
     }
 
-    Observation observation(String name, Number value) {
-        return new Observation(
+    Measured observation(String name, Number value) {
+        return new Measured(
                 value.doubleValue(),
                 value instanceof LowerBound,
                 cliffMillis.getOrDefault(name.replaceFirst("^(steady|read|write)Latency", "latency"), 0.0),

@@ -23,13 +23,13 @@ public final class MetricSample {
     private double squaredCliffs;
 
     /** Returns the sample of these observations. */
-    public static MetricSample of(Iterable<Observation> observations) {
+    public static MetricSample of(Iterable<Measured> observations) {
         MetricSample sample = new MetricSample();
         observations.forEach(sample::add);
         return sample;
     }
 
-    public void add(Observation observation) {
+    public void add(Measured observation) {
         values.addValue(observation.value());
         isLowerBound |= observation.isLowerBound();
         dependsOnLeader |= observation.dependsOnLeader();

@@ -67,9 +67,9 @@ public record RealCell(Cell cell, List<Comparison> runs, Thresholds thresholds) 
     }
 
     private Optional<Estimate> mean(Metric metric, Function<Comparison, RunResult> side) {
-        List<Observation> values = runs.stream()
+        List<Measured> values = runs.stream()
                 .flatMap(run -> Stream.ofNullable(
-                        Observation.allOf(cell.scenario(), side.apply(run)).get(metric.name())))
+                        Measured.allOf(cell.scenario(), side.apply(run)).get(metric.name())))
                 .toList();
         return values.isEmpty()
                 ? Optional.empty()

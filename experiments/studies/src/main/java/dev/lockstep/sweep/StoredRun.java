@@ -80,7 +80,7 @@ public record StoredRun(
 
     /** Returns the metrics by name, for aggregation. */
     @Internal
-    public Map<String, Observation> observations() {
+    public Map<String, Measured> observations() {
         return IntervalRisks.parse(intervalRisks).observations(LowerBound.marked(figures, lowerBounds));
     }
 }

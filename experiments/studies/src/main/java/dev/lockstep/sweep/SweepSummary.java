@@ -98,7 +98,7 @@ final class SweepSummary {
                 return;
             }
             undecided += run.result().isDecided() ? 0 : 1;
-            Observation.allOf(run)
+            Measured.allOf(run)
                     .forEach((name, value) -> measures.computeIfAbsent(name, key -> new MetricSample())
                             .add(value));
         }

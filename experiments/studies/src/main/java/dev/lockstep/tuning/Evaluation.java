@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import dev.lockstep.sweep.Observation;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * @param service how well each run served its clients
  */
 record Evaluation(
-        List<Observation> observations,
+        List<Measured> observations,
         List<Double> excesses,
         SortedMap<String, Integer> violated,
         List<Capsule> failures,
@@ -37,16 +37,16 @@ record Evaluation(
     /** Creates an evaluation with exact values and no clients. */
     Evaluation(
             List<Double> values, List<Double> excesses, SortedMap<String, Integer> violated, List<Capsule> failures) {
-        this(values.stream().map(Observation::of).toList(), excesses, violated, failures, List.of());
+        this(values.stream().map(Measured::of).toList(), excesses, violated, failures, List.of());
     }
 
     List<Double> values() {
-        return observations.stream().map(Observation::value).toList();
+        return observations.stream().map(Measured::value).toList();
     }
 
     /** Returns whether the goal is only a lower bound in some run. */
     boolean isLowerBound() {
-        return observations.stream().anyMatch(Observation::isLowerBound);
+        return observations.stream().anyMatch(Measured::isLowerBound);
     }
 
     /** Returns whether every seed met all bounds. */

@@ -7,7 +7,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Arms;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepRun;
@@ -103,7 +103,7 @@ final class RunEvaluator implements Evaluator {
     private final class Tally {
 
         private final Scenario scenario;
-        private final List<Observation> values = new ArrayList<>();
+        private final List<Measured> values = new ArrayList<>();
         private final List<Double> excesses = new ArrayList<>();
         private final SortedMap<String, Integer> violated = new TreeMap<>();
         private final List<Capsule> failures = new ArrayList<>();
@@ -124,7 +124,7 @@ final class RunEvaluator implements Evaluator {
             bounds.crossed().forEach(bound -> violated.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));
             double value = measure.value(result).orElse(Double.NaN);
-            values.add(Observation.in(run, measure.figure(), LowerBound.when(measure.isLowerBound(result), value)));
+            values.add(Measured.in(run, measure.figure(), LowerBound.when(measure.isLowerBound(result), value)));
             service.add(ServiceLevel.of(scenario, result));
         }
 

@@ -8,7 +8,7 @@ import dev.lockstep.saturation.SaturationSearch;
 import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
@@ -75,7 +75,7 @@ final class SaturationEvaluator implements Evaluator {
             rates.addAll(Collections.nCopies(seeds.count(), Double.NaN));
         }
         return new Evaluation(
-                rates.stream().map(Observation::of).toList(),
+                rates.stream().map(Measured::of).toList(),
                 rates.stream().map(rate -> 0.0).toList(),
                 new TreeMap<>(),
                 List.of(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.random.Mix;
 import dev.lockstep.sweep.Axis;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +45,12 @@ class FindingsTest {
                             parameters,
                             0,
                             seed,
-                            Map.of("x", Observation.of(shared * (1 + noise(salt, cell, seed, 1) / 20))));
+                            Map.of("x", Measured.of(shared * (1 + noise(salt, cell, seed, 1) / 20))));
                     runs.add(
                             parameters,
                             1,
                             seed,
-                            Map.of("x", Observation.of(shared * times * (1 + noise(salt, cell, seed, 2) / 20))));
+                            Map.of("x", Measured.of(shared * times * (1 + noise(salt, cell, seed, 2) / 20))));
                 }
             }
         }
@@ -66,8 +66,7 @@ class FindingsTest {
         PairedRuns runs = new PairedRuns(GRID, List.of("a", "b"));
         for (String nodes : GRID.get(0).values()) {
             for (int seed = 1; seed <= SEEDS; seed++) {
-                Map<String, Observation> figures =
-                        Map.of("x", Observation.of(100 + noise(salt, seed, nodes.length(), 0)));
+                Map<String, Measured> figures = Map.of("x", Measured.of(100 + noise(salt, seed, nodes.length(), 0)));
                 runs.add(Map.of("nodes", nodes, "variant", "LAN"), 0, seed, figures);
                 runs.add(Map.of("nodes", nodes, "variant", "LAN"), 1, seed, figures);
             }
@@ -150,8 +149,8 @@ class FindingsTest {
         double[][] large = {{10, 15}, {20, 26}, {30, 40}};
         for (int seed = 0; seed < 3; seed++) {
             for (int arm = 0; arm < 2; arm++) {
-                runs.add(Map.of("nodes", "4"), arm, seed, Map.of("x", Observation.of(small[seed][arm])));
-                runs.add(Map.of("nodes", "64"), arm, seed, Map.of("x", Observation.of(large[seed][arm])));
+                runs.add(Map.of("nodes", "4"), arm, seed, Map.of("x", Measured.of(small[seed][arm])));
+                runs.add(Map.of("nodes", "64"), arm, seed, Map.of("x", Measured.of(large[seed][arm])));
             }
         }
         Trend trend = runs.compare(List.of("x"), "0..2").trends().get(0);

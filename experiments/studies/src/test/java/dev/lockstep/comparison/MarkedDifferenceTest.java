@@ -3,7 +3,7 @@ package dev.lockstep.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,32 +12,32 @@ class MarkedDifferenceTest {
 
     @Test
     void aCensoredArmIsWorseByAtLeastTheDifference() {
-        assertThat(compare(Observation.of(10), above(30), 5).findings())
+        assertThat(compare(Measured.of(10), above(30), 5).findings())
                 .containsExactly("x of b is at least 200 % higher than that of a: above 30 instead of 10 (p <0.0001).");
-        assertThat(compare(above(40), Observation.of(10), 5).findings())
+        assertThat(compare(above(40), Measured.of(10), 5).findings())
                 .containsExactly("x of b is at least 75 % lower than that of a: 10 instead of above 40 (p <0.0001).");
     }
 
     @Test
     void aCensoredArmIsNeverLower() {
-        assertUntested(compare(Observation.of(30), above(10), 5), Caveat.Kind.LOWER_BOUND);
-        assertUntested(compare(above(10), Observation.of(30), 5), Caveat.Kind.LOWER_BOUND);
+        assertUntested(compare(Measured.of(30), above(10), 5), Caveat.Kind.LOWER_BOUND);
+        assertUntested(compare(above(10), Measured.of(30), 5), Caveat.Kind.LOWER_BOUND);
         assertUntested(compare(above(10), above(30), 5), Caveat.Kind.LOWER_BOUND);
     }
 
     @Test
     void anElectedLeaderAcrossRegionsTakesTwentySeeds() {
-        Observation elected = new Observation(150, false, 0, true);
-        assertUntested(compare(elected, Observation.of(200), 19), Caveat.Kind.UNRELIABLE_INTERVAL);
-        assertThat(compare(elected, Observation.of(200), 20).findings()).hasSize(1);
+        Measured elected = new Measured(150, false, 0, true);
+        assertUntested(compare(elected, Measured.of(200), 19), Caveat.Kind.UNRELIABLE_INTERVAL);
+        assertThat(compare(elected, Measured.of(200), 20).findings()).hasSize(1);
     }
 
     @Test
     void aDifferenceMustExceedACliffWhichThenWidensItsInterval() {
-        Observation nextToCliff = new Observation(1, false, 50, false);
-        assertUntested(compare(nextToCliff, Observation.of(40), 10), Caveat.Kind.UNRELIABLE_INTERVAL);
+        Measured nextToCliff = new Measured(1, false, 50, false);
+        assertUntested(compare(nextToCliff, Measured.of(40), 10), Caveat.Kind.UNRELIABLE_INTERVAL);
         Difference large =
-                compare(nextToCliff, Observation.of(101), 10).differences().get(0);
+                compare(nextToCliff, Measured.of(101), 10).differences().get(0);
         assertThat(large.isSignificant()).isTrue();
         assertThat(Numbers.interval(large.difference())).isEqualTo("+100 ± 50");
         assertThat(large.firstEstimate().unreliable()).isEqualTo(Estimate.Unreliable.CLIFF);
@@ -49,11 +49,11 @@ class MarkedDifferenceTest {
         assertThat(comparison.caveats()).extracting(Caveat::kind).containsExactly(kind);
     }
 
-    private static Observation above(double value) {
-        return new Observation(value, true, 0, false);
+    private static Measured above(double value) {
+        return new Measured(value, true, 0, false);
     }
 
-    private static ArmComparison compare(Observation first, Observation other, int seeds) {
+    private static ArmComparison compare(Measured first, Measured other, int seeds) {
         PairedRuns runs = new PairedRuns(List.of(), List.of("a", "b"));
         for (int seed = 1; seed <= seeds; seed++) {
             runs.add(Map.of(), 0, seed, Map.of("x", first));

@@ -3,7 +3,7 @@ package dev.lockstep.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.Map;
 import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class PairedSampleTest {
     private static Difference difference(double[] first, double[] other) {
         PairedSample sample = new PairedSample();
         for (int i = 0; i < first.length; i++) {
-            sample.add(i, Observation.of(first[i]), Observation.of(other[i]));
+            sample.add(i, Measured.of(first[i]), Measured.of(other[i]));
         }
         return sample.difference("measure", "arm", Map.of());
     }

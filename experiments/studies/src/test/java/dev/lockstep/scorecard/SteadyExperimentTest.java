@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.sweep.Observation;
+import dev.lockstep.sweep.Measured;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +43,7 @@ class SteadyExperimentTest {
     @Test
     void theLatencyOfAnElectedLeaderDependsOnItsRegion() {
         Trial trial = steady(plan("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}"), 1);
-        Observation median = Objects.requireNonNull(trial.observations.get(Criterion.LATENCY_P50));
+        Measured median = Objects.requireNonNull(trial.observations.get(Criterion.LATENCY_P50));
 
         assertThat(median.dependsOnLeader()).isTrue();
         assertThat(median.value()).isEqualTo(trial.values.get(Criterion.LATENCY_P50));

@@ -81,8 +81,8 @@ class IntervalCoverageTest {
 
     private static List<Coverage> measure(String name, String settings, String... metrics) {
         Scenario scenario = Scenario.fromYaml(RAFT + settings);
-        List<Map<String, Observation>> runs = LongStream.rangeClosed(1, POOL)
-                .mapToObj(seed -> Observation.allOf(scenario, Runner.run(scenario, seed)))
+        List<Map<String, Measured>> runs = LongStream.rangeClosed(1, POOL)
+                .mapToObj(seed -> Measured.allOf(scenario, Runner.run(scenario, seed)))
                 .toList();
 
         List<Coverage> rows = Stream.of(metrics)
@@ -96,7 +96,7 @@ class IntervalCoverageTest {
         return rows;
     }
 
-    private static Coverage resample(String metric, List<Observation> pool, int seeds) {
+    private static Coverage resample(String metric, List<Measured> pool, int seeds) {
         double truth = MetricSample.of(pool).estimate(Metric.Unit.NUMBER).mean();
         Random random = new Random(1);
         int covered = 0;

@@ -1,7 +1,7 @@
-package dev.lockstep.report;
+package dev.lockstep.sweep;
 
 import dev.lockstep.data.NumberFormats;
-import dev.lockstep.sweep.Estimate;
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Formats a mean over seeds with its interval and marks, for every table. It is rounded to the first digit of its interval, as in
  * {@code 1.535 ± 0.005}, or to the second if the first is 1 or 2. It has at most four significant digits, unless more precede the point.
  */
-final class EstimateText {
+@Internal
+public final class EstimateText {
+
+    /** The placeholder for an absent value. */
+    public static final String NONE = "–";
 
     private static final int MAX_DIGITS = 4;
     private static final int MAX_DECIMALS = 9;
@@ -20,14 +24,14 @@ final class EstimateText {
     private EstimateText() {}
 
     /** Formats an estimate, or the placeholder for an absent one. An interval that rounds to 0 is omitted. */
-    static String of(@Nullable Estimate estimate) {
+    public static String of(@Nullable Estimate estimate) {
         return of(estimate, 1);
     }
 
     /** Like {@link #of(Estimate)}, in another unit, such as percent. */
-    static String of(@Nullable Estimate estimate, double scale) {
+    public static String of(@Nullable Estimate estimate, double scale) {
         if (estimate == null) {
-            return ReportNumbers.NONE;
+            return NONE;
         }
         double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
         int place = place(estimate, scale, halfWidth);
@@ -38,12 +42,12 @@ final class EstimateText {
     }
 
     /** Formats a value that has no interval. */
-    static String of(double value) {
+    public static String of(double value) {
         return of(new Estimate(1, value, null, null));
     }
 
     /** Explains the intervals and marks that occur among some estimates. */
-    static List<String> legend(List<Estimate> shown) {
+    public static List<String> legend(List<Estimate> shown) {
         Stream<String> interval = shown.stream()
                 .filter(estimate -> estimate.halfWidth() != null)
                 .map(estimate -> "values are means over the seeds; ± or a range is the 95 % confidence interval");
