@@ -106,12 +106,6 @@ public final class ProgressDisplay implements ProgressListener, AutoCloseable {
         shown.setExtraMessage(message);
     }
 
-    /** Prints a line of a forecast on standard error. A bar is drawn again below it. */
-    public static void printLine(CommandSession session, String line) {
-        session.err().println((session.isInteractive() ? "\r" + " ".repeat(WIDTH) + "\r" : "") + line);
-        session.err().flush();
-    }
-
     /** Removes the bar, if it is shown. */
     @Override
     public void close() {

@@ -213,7 +213,7 @@ class SearchesTest {
         return experiment.seeds(6, 10).run().estimate(THROUGHPUT).mean();
     }
 
-    /** Returns the output of a command, without its forecast and the option that Java output omits. */
+    /** Returns the output of a command, without the option that Java output omits. */
     private List<String> command(int exitCode, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--history=none");
@@ -221,7 +221,6 @@ class SearchesTest {
         return Summary.linesOf(out -> assertThat(Lockstep.execute(all.toArray(String[]::new), out, System.err))
                         .isEqualTo(exitCode))
                 .stream()
-                .filter(line -> !line.startsWith("expected "))
                 .map(line -> line.replace("--set ", ""))
                 .toList();
     }

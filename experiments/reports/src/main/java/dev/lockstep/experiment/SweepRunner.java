@@ -91,7 +91,7 @@ final class SweepRunner {
     }
 
     ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
-        SweepTask task = new SweepTask(execution.reportingCost(line -> {}, false), output)
+        SweepTask task = new SweepTask(execution, output)
                 .overFits(output instanceof GridOutput && !setup.isBestFitOnly)
                 .evaluating(thresholds)
                 .savingTo(setup.directory == null ? null : setup.directory.toAbsolutePath(), setup.isResumed);

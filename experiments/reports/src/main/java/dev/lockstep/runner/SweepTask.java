@@ -37,6 +37,7 @@ public final class SweepTask implements StudyTask {
     private @Nullable SweepResult result;
 
     public SweepTask(SweepExecution execution, SweepOutput output) {
+        execution.requireHeap();
         this.execution = execution;
         this.plan = execution.plan();
         this.output = output;

@@ -144,7 +144,6 @@ public final class RunCommand extends Subcommand implements Watchable {
         RunArtifacts artifacts = new RunArtifacts(
                 out, session.startRecording(changed.name(), seeds.count()), assignments, session.err());
         TerminalSession experiment = new TerminalSession(session, changed, parameters, seeds, artifacts, bounds);
-        experiment.writtenAs(() -> ScenarioSource.tree(entry).with(ofExperiment.getOrDefault(false, List.of())));
         if (parallel != null) {
             experiment.parallel(parallel);
         }

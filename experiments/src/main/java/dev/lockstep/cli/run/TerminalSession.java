@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Failures;
@@ -29,12 +28,9 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.ShorterRun;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.sweep.ProgressForecast;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
@@ -81,7 +77,6 @@ final class TerminalSession implements ExperimentSession {
     private String detailsFingerprint = "";
 
     private @Nullable CompilerChoice compilers;
-    private Supplier<ScenarioTree> written = () -> ScenarioTree.of(scenario());
 
     private int workers = Runtime.getRuntime().availableProcessors();
     private boolean areWorkersRequested;
@@ -118,27 +113,6 @@ final class TerminalSession implements ExperimentSession {
     /** Lets the length of the run decide which JIT compilers it and the next one get. */
     void chooseCompilers(CompilerChoice choice) {
         compilers = choice;
-    }
-
-    /** Sets the scenario as the user wrote it, to which a suggested {@code --set} would apply. */
-    void writtenAs(Supplier<ScenarioTree> tree) {
-        written = tree;
-    }
-
-    private ProgressForecast forecast(int runs) {
-        return ProgressForecast.start(runs, line -> ProgressDisplay.printLine(session, line));
-    }
-
-    /** Suggests only fields that the run takes from the scenario: an experiment may choose others itself. */
-    private ProgressForecast.Followed follow(ProgressForecast forecast, Scenario run) {
-        return forecast.follow(seconds -> {
-            JsonNode given = ScenarioTree.of(scenario).toJson();
-            JsonNode used = ScenarioTree.of(run).toJson();
-            return ShorterRun.of(written.get(), seconds, path -> {
-                String pointer = "/" + path.replace('.', '/');
-                return given.at(pointer).equals(used.at(pointer));
-            });
-        });
     }
 
     void printHeading() {
@@ -203,18 +177,6 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public RunResult run(Scenario scenario, long seed) {
         output.beforeRun();
-        try (ProgressForecast forecast = forecast(1)) {
-            try {
-                return run(scenario, seed, forecast);
-            } catch (CompilerChoice.LongRunException restart) {
-                forecast.announce();
-                throw restart;
-            }
-        }
-    }
-
-    private RunResult run(Scenario scenario, long seed, ProgressForecast forecast) {
-        ProgressListener position = follow(forecast, scenario);
         Run run = Runner.prepare(scenario, seed, artifacts.observers());
         if (areWorkersRequested) {
             run.threads(workers);
@@ -222,11 +184,9 @@ final class TerminalSession implements ExperimentSession {
         WindowWatch windows = thresholds.watch(run, alert -> alerts.print(alert, ""));
         RunResult result;
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
-            ProgressListener listener = ProgressListener.both(
-                    ProgressListener.both(position, progress), run.stoppingWhen(session::isInterrupted));
+            ProgressListener listener = ProgressListener.both(progress, run.stoppingWhen(session::isInterrupted));
             result = interruptibly(() -> execute(run, listener));
         }
-        forecast.close();
         session.requireNotAbandoned();
         details = RunDetails.of(run);
         detailsFingerprint = result.fingerprint();
@@ -284,17 +244,12 @@ final class TerminalSession implements ExperimentSession {
         long events = 0;
         int submitted = 0;
         try (ProgressDisplay progress = ProgressDisplay.ofTrials(session);
-                ProgressForecast forecast = forecast(count);
                 OrderedExecutor<FinishedTrial> pool = new OrderedExecutor<>("trial-worker", workers)) {
             while (!artifacts.isPropertyViolated() && (submitted < count || pool.pending() > 0)) {
                 if (submitted < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
                     Trial trial = trialOf.apply(submitted);
                     long trialSeed = seedOfTrial(submitted++);
-                    pool.submit(() -> {
-                        try (ProgressForecast.Followed position = follow(forecast, trial.scenario())) {
-                            return runTrial(trial, trialSeed, position);
-                        }
-                    });
+                    pool.submit(() -> runTrial(trial, trialSeed));
                 } else {
                     FinishedTrial ended = pool.take();
                     session.requireNotAbandoned();
@@ -322,15 +277,14 @@ final class TerminalSession implements ExperimentSession {
 
     private record FinishedTrial(Run run, RunResult result, WindowWatch windows) {}
 
-    private FinishedTrial runTrial(Trial trial, long seed, ProgressListener position) {
+    private FinishedTrial runTrial(Trial trial, long seed) {
         Run run = Runner.prepare(trial.scenario(), seed, trial.observers());
         WindowWatch windows = thresholds.watch(run, alert -> alerts.print(alert, ", with seed " + seed));
         if (trial.listener() != null) {
             run.observedSimulation().listen(trial.listener());
         }
         RunResult result = run.execute(ProgressListener.both(
-                ProgressListener.both(position, ProgressListener.cancellingWhen(session::isInterrupted)),
-                (nowNanos, endNanos, events) -> {
+                ProgressListener.cancellingWhen(session::isInterrupted), (nowNanos, endNanos, events) -> {
                     if (trial.isDecided().test(nowNanos)) {
                         run.observedSimulation().stop();
                     }

@@ -153,7 +153,7 @@ public final class CompareCommand extends Subcommand {
         }
 
         ComparisonOutput output = new ComparisonOutput(execution, measures, size);
-        SweepTask task = new SweepTask(execution.reportingCost(line -> {}, false), output).savingTo(out, false);
+        SweepTask task = new SweepTask(execution, output).savingTo(out, false);
         return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 

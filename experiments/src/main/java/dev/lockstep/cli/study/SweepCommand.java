@@ -155,11 +155,10 @@ public final class SweepCommand extends Subcommand {
         try {
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            return runAndSave(
-                    new SweepTask(execution.reportingCost(line -> {}, false), analysis.output(execution, measures))
-                            .overFits(fitOption.wantsRange())
-                            .evaluating(bounds)
-                            .savingTo(out, isResumed));
+            return runAndSave(new SweepTask(execution, analysis.output(execution, measures))
+                    .overFits(fitOption.wantsRange())
+                    .evaluating(bounds)
+                    .savingTo(out, isResumed));
         } catch (SweepFailedException e) {
             if (e.getCause() instanceof InvalidInputException invalid) {
                 // some input errors surface only when the experiment runs

@@ -7,11 +7,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.ShorterRun;
 import dev.lockstep.scenario.engine.ClusterMemory;
 import dev.lockstep.store.LockstepVersion;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +44,6 @@ public final class SweepExecution {
     private final Map<String, Integer> storedRunsByVersion = new TreeMap<>();
     private CellStopping stopping = CellStopping.NEVER;
     private @Nullable KeptRuns stored;
-    private @Nullable Consumer<Forecast> forecasts;
     private SweepSink sink = SweepSink.NONE;
     /**
      * The index of the first run that was not restored from storage. Unknown until all stored runs have been reported.
@@ -62,9 +58,6 @@ public final class SweepExecution {
 
     private volatile boolean isStopped;
     private volatile @Nullable SweepExecution firstRuns;
-    private @Nullable Consumer<String> progressLines;
-    private volatile @Nullable ProgressForecast projection;
-    private boolean suggestsOptions;
     private double totalCpuSeconds;
 
     SweepExecution(SweepPlan plan, int workers, RunExecutor executor) {
@@ -88,11 +81,9 @@ public final class SweepExecution {
         return plan;
     }
 
-    /** Returns a local execution of another plan, with the same workers, preparation and progress reports. */
+    /** Returns a local execution of another plan, with the same workers and preparation. */
     SweepExecution of(SweepPlan other) {
-        SweepExecution execution = new SweepExecution(other, workers, executor);
-        execution.progressLines = progressLines;
-        return execution;
+        return new SweepExecution(other, workers, executor);
     }
 
     /** Returns the number of workers: the requested number, capped at the number of runs. */
@@ -119,7 +110,6 @@ public final class SweepExecution {
         // a method reference does not pass on the stop with which every execution ends
         SweepExecution first = new SweepExecution(plan, slots, window, executor::carryOut);
         first.stopping = stopping.restarted();
-        first.progressLines = progressLines;
         first.lastNeeded.set(end - 1);
         firstRuns = first;
         if (!isStopped) {
@@ -180,31 +170,14 @@ public final class SweepExecution {
         return Objects.requireNonNullElse(FailedCode.unsupportedGuest(failure), failure);
     }
 
-    /**
-     * Starts the sweep with a few pilot runs, spread over the cells, to estimate its duration.
-     *
-     * @param listener called once on a worker thread, or never if the sweep has too few runs
-     */
+    /** Rejects a cell that cannot fit the heap now, instead of after the cells before it. Remote and stored runs need none. */
     @Internal
-    public SweepExecution forecasting(Consumer<Forecast> listener) {
-        forecasts = listener;
-        return this;
-    }
-
-    /**
-     * Reports the cost of local runs: rejects a cell that cannot fit the heap now instead of after the cells before it,
-     * and passes the lines of a {@link ProgressForecast} to a listener. Only a command line is told how to shorten the runs.
-     */
-    @Internal
-    public SweepExecution reportingCost(Consumer<String> listener, boolean isCommandLine) {
-        suggestsOptions = isCommandLine;
-        if (!(executor instanceof RemoteRuns)) {
+    public void requireHeap() {
+        if (stored == null && !(executor instanceof RemoteRuns)) {
             for (int run = 0; run < plan.runs(); run = plan.endOfCell(run)) {
                 new ClusterMemory(plan.cellOf(run).scenario()).require();
             }
-            progressLines = listener;
         }
-        return this;
     }
 
     /** Resumes from stored runs. They are reported like new runs but are not executed again. */
@@ -293,13 +266,8 @@ public final class SweepExecution {
                     + " resume it once more to repeat and continue it");
         }
 
-        if (forecasts != null) {
-            early.choose(next, plan.concurrentRuns(), forecasts);
-        }
         OrderedExecutor<Optional<SweepRun>> pool = new OrderedExecutor<>("sweep-worker", Math.max(1, workers));
-        try (ProgressForecast started =
-                progressLines == null ? null : ProgressForecast.start(plan.runs() - next, progressLines)) {
-            projection = started;
+        try {
             while (next < plan.runs()) {
                 fillWindow(pool, progressListeners);
                 SweepRun run = take(pool);
@@ -391,7 +359,6 @@ public final class SweepExecution {
             if (isSkipped(index)) {
                 return Optional.empty();
             }
-            early.runProbes(workers);
             try {
                 return early.take(index).or(() -> isSkipped(index) ? Optional.empty() : Optional.of(execute()));
             } catch (SweepFailedException e) {
@@ -429,45 +396,13 @@ public final class SweepExecution {
     private SweepRun executeWith(RunExecutor runner, int index, int worker, ProgressListener progress) {
         Cell cell = plan.cellOf(index);
         long seed = plan.seedOf(index);
-        ProgressForecast forecast = projection;
-        try (ProgressForecast.Followed position =
-                forecast == null ? null : forecast.follow(seconds -> shortening(cell, seconds))) {
-            SweepRun run = runner.carryOut(
-                    index, cell, seed, worker, position == null ? progress : ProgressListener.both(position, progress));
+        try {
+            SweepRun run = runner.carryOut(index, cell, seed, worker, progress);
             sink.ended(run);
             return run;
         } catch (RuntimeException | Error e) {
             // Errors such as OutOfMemoryError must also reach the thread that waits for this run.
             throw new SweepFailedException(cell, seed, e);
-        }
-    }
-
-    /** Returns assignments that shorten a cell, override no parameter, and are valid for the first and last cells too. */
-    private List<String> shortening(Cell cell, double seconds) {
-        if (!suggestsOptions) {
-            return List.of();
-        }
-        List<String> assignments = ShorterRun.of(
-                ScenarioTree.of(cell.scenario()),
-                seconds,
-                path -> plan.axes().stream()
-                        .noneMatch(axis -> axis.path().startsWith(path) || path.startsWith(axis.path())));
-        try {
-            for (int index : List.of(0, plan.runs() - 1)) {
-                Duration shorter = ScenarioTree.of(plan.cellOf(index).scenario())
-                        .with(assignments)
-                        .bind()
-                        .duration();
-                boolean isCut = !shorter.equals(plan.cellOf(index).scenario().duration());
-                if (isCut
-                        && !plan.cells().stream()
-                                .allMatch(other -> ShorterRun.keepsFaults(other.scenario(), shorter))) {
-                    return List.of();
-                }
-            }
-            return assignments;
-        } catch (InvalidInputException notForAllCells) {
-            return List.of();
         }
     }
 

@@ -10,7 +10,6 @@ import dev.lockstep.protocol.Sizing;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ShorterRun;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Rate;
@@ -18,6 +17,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -170,7 +170,19 @@ public final class ClusterMemory {
                 break;
             }
         }
-        return ShorterRun.size(scenario, groups, replicas, clients);
+        return assignments(groups, replicas, clients);
+    }
+
+    /** Returns the assignments that give the scenario this many groups, each with this many replicas and clients. */
+    private List<String> assignments(int groups, int replicas, int clients) {
+        List<String> assignments = new ArrayList<>(List.of("nodes=" + groups * replicas));
+        if (groups != scenario.groups()) {
+            assignments.add("groups=" + groups);
+        }
+        if (groups * clients != scenario.clients()) {
+            assignments.add("clients=" + groups * clients);
+        }
+        return assignments;
     }
 
     /** Returns the next smaller number with one significant digit. */
