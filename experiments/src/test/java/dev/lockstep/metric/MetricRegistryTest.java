@@ -58,6 +58,17 @@ class MetricRegistryTest {
                 .isSubsetOf(reported);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rumor", "broadcast", "anti-entropy", "swim"})
+    void aGossipProtocolHasAFewHeadlineMetricsOfItsOwnAndEachHasADirection(String protocol) {
+        assertThat(MetricRegistry.of(scenario("protocol: " + protocol + ", nodes: 8, groups: 2"))
+                        .specific())
+                .filteredOn(Metric::isHeadline)
+                .hasSizeBetween(2, 4)
+                .extracting(Metric::direction)
+                .isSubsetOf(Metric.Direction.HIGHER, Metric.Direction.LOWER);
+    }
+
     @Test
     void theExampleProtocolRegistersWhatItReports() {
         PrimaryBackupProtocol protocol = new PrimaryBackupProtocol();

@@ -59,7 +59,8 @@ public final class MetricReference {
                 printWrapped(
                         out,
                         "  " + names(metric) + "   unit: " + word(metric.unit()) + "; better: "
-                                + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups));
+                                + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups)
+                                + (metric.isHeadline() ? "; headline" : ""));
                 printWrapped(
                         out,
                         "      " + metric.definition()
@@ -92,6 +93,7 @@ public final class MetricReference {
         json.put("definition", metric.definition());
         json.put("absentWhen", metric.absence().isEmpty() ? null : metric.absence());
         json.put("groups", scope.groups(metric));
+        json.put("headline", metric.isHeadline());
         json.put("revision", metric.revision());
         return json;
     }

@@ -81,6 +81,7 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
                                 "waitMeanMillis",
                                 "Mean time from the invocation of an operation to the start of its service, including the network delay to the server.")
                         .lowerIsBetter()
+                        .asHeadline()
                         .absentWhen("too few operations were served"),
                 Metric.millis("waitHalfWidthMillis", "Half width of the 99 % confidence interval of the mean wait.")
                         .neutral()

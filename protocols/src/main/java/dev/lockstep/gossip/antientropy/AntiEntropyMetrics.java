@@ -21,11 +21,13 @@ final class AntiEntropyMetrics {
                             "writeSpreadMedianSeconds",
                             "Median time until all live replicas have a write or a newer version.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("nothing was written"),
             Metric.seconds(
                             "writeSpreadP99Seconds",
                             "99th percentile of the time until all live replicas have a write or a newer version.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("nothing was written")
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds(

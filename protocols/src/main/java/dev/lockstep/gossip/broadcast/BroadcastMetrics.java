@@ -12,6 +12,7 @@ final class BroadcastMetrics {
                             "reliability",
                             "Fraction of the live nodes that delivered a message, averaged over the messages.")
                     .higherIsBetter()
+                    .asHeadline()
                     .absentWhen("nothing was broadcast")
                     .revised(1),
             Metric.fraction("deliveredToAll", "Fraction of the messages that all live nodes delivered.")
@@ -32,6 +33,7 @@ final class BroadcastMetrics {
                             "lastDeliverySeconds",
                             "Time to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no message reached another node")
                     .revised(2),
             Metric.count("grafts", "Graft requests that repaired the broadcast tree.")

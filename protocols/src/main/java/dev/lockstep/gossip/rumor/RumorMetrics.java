@@ -10,6 +10,7 @@ final class RumorMetrics {
             Metric.count("rumors", "Rumors that at least one node received.").higherIsBetter(),
             Metric.fraction("deliveryRatio", "Fraction of the nodes that a rumor reached, averaged over the rumors.")
                     .higherIsBetter()
+                    .asHeadline()
                     .absentWhen("there was no rumor")
                     .revised(1),
             Metric.fraction("residue", "Fraction of the nodes that a rumor did not reach, averaged over the rumors.")
@@ -43,6 +44,7 @@ final class RumorMetrics {
                     .revised(2),
             Metric.seconds("tLastSeconds", "The interval of tLastCycles in seconds.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no rumor left its origin")
                     .revised(2),
             Metric.count("stillInterested", "Pairs of node and rumor that were still spreading at the end.")

@@ -12,6 +12,7 @@ final class SwimMetrics {
                     .higherIsBetter(),
             Metric.count("crashesUndetected", "Crashes that no member detected.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .revised(1),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
                     .lowerIsBetter()
@@ -26,6 +27,7 @@ final class SwimMetrics {
                             "firstDetectionMeanSeconds",
                             "Mean time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no member crashed")
                     .revised(1),
             Metric.seconds(
@@ -39,6 +41,7 @@ final class SwimMetrics {
                             "lastDetectionMeanSeconds",
                             "Mean time from a crash until all live members consider it dead.")
                     .lowerIsBetter()
+                    .asHeadline()
                     .absentWhen("no member crashed")
                     .revised(2),
             Metric.seconds(
@@ -52,7 +55,8 @@ final class SwimMetrics {
                             "falsePositives",
                             "Times that a member marked a healthy member dead. A member that was ever paused,"
                                     + " stalled or Byzantine is not healthy; a partitioned one is.")
-                    .lowerIsBetter(),
+                    .lowerIsBetter()
+                    .asHeadline(),
             Metric.count("falsePositivesAtHealthy", "False positives at members that are healthy themselves.")
                     .lowerIsBetter(),
             Metric.count(

@@ -75,6 +75,7 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupOption
                         .lowerIsBetter(),
                 Metric.seconds("longestOutageSeconds", "Longest period without a serving primary.")
                         .lowerIsBetter()
+                        .asHeadline()
                         .acrossGroups(Metric.Aggregation.MAX));
     }
 
