@@ -61,7 +61,7 @@ class MetricRegistryTest {
     @ParameterizedTest
     @ValueSource(strings = {"rumor", "broadcast", "anti-entropy", "swim"})
     void aGossipProtocolHasAFewHeadlineMetricsOfItsOwnAndEachHasADirection(String protocol) {
-        assertThat(MetricRegistry.of(scenario("protocol: " + protocol + ", nodes: 8, groups: 2"))
+        assertThat(MetricRegistry.of(scenario("protocol: " + protocol + ", nodes: 8, clients: 2, groups: 2"))
                         .specific())
                 .filteredOn(Metric::isHeadline)
                 .hasSizeBetween(2, 4)
