@@ -119,10 +119,7 @@ final class Ranking {
     /** Returns why the difference between two scores cannot be tested. */
     private static Optional<Estimate.Unreliable> doubt(Entry first, Entry second) {
         Difference paired = Difference.ofObservations(
-                first.score.criterion().name(),
-                second.name,
-                List.copyOf(first.score.observations().values()),
-                List.copyOf(second.score.observations().values()));
+                first.score.criterion().name(), second.name, first.score.sample(), second.score.sample());
         return Optional.ofNullable(paired.difference().unreliable());
     }
 

@@ -4,7 +4,6 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Number formats of reports. */
@@ -60,13 +59,6 @@ final class ReportNumbers {
 
     /** Formats a signed percentage as mean ± half-width of the interval; empty for null. */
     static String gain(@Nullable Estimate gain) {
-        if (gain == null) {
-            return "";
-        }
-        String mean = gain.meanText(value -> String.format(Locale.ROOT, "%+,.1f %%", PERCENT * value));
-        return gain.halfWidth() == null
-                ? mean
-                : mean + " ± " + String.format(Locale.ROOT, "%,.1f %%", PERCENT * gain.halfWidth())
-                        + gain.intervalMark();
+        return gain == null ? "" : EstimateText.signed(gain, PERCENT, " %");
     }
 }

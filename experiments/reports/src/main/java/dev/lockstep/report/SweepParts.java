@@ -17,6 +17,7 @@ import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import java.util.ArrayList;
@@ -245,8 +246,8 @@ final class SweepParts {
         for (ParetoFront.Point point : front.points()) {
             if (point.place() != ParetoFront.Place.BEHIND) {
                 List<String> row = new ArrayList<>(CellNames.values(plan, point.cell()));
-                row.add(point.first().text(Numbers::of));
-                row.add(point.second().text(Numbers::of));
+                row.add(EstimateText.spelledOut(point.first(), 1, ""));
+                row.add(EstimateText.spelledOut(point.second(), 1, ""));
                 row.add(point.place() == ParetoFront.Place.FRONT ? "yes" : "possibly");
                 table.row(row.toArray(new String[0]));
             }

@@ -120,15 +120,15 @@ class TradeOffsTest {
     }
 
     private static Score twice(Measured median) {
-        return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), "", 2, false);
+        return new Score(LATENCY_P50, new TreeMap<>(Map.of(1L, median, 2L, median)), "", 2);
     }
 
     private static Score score(Criterion criterion, double... values) {
-        return new Score(criterion, bySeed(values), "", values.length, false);
+        return new Score(criterion, bySeed(values), "", values.length);
     }
 
     private static Score partial(Criterion criterion, String reason, double... values) {
-        return new Score(criterion, bySeed(values), reason, 2, false);
+        return new Score(criterion, bySeed(values), reason, 2);
     }
 
     private static SortedMap<Long, Measured> bySeed(double... values) {

@@ -3,7 +3,7 @@ package dev.lockstep.bottleneck;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.MetricValues;
-import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.FaultWindow;
@@ -11,6 +11,7 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.MetricSample;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
@@ -37,11 +38,14 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
 
     /** Returns the mean of a metric over the runs that have it, or empty if none does. */
     OptionalDouble measure(String name) {
+        return values(name).stream().mapToDouble(Number::doubleValue).average();
+    }
+
+    private List<Number> values(String name) {
         return runs.stream()
                 .map(run -> MetricValues.of(run).get(name))
                 .filter(Objects::nonNull)
-                .mapToDouble(Number::doubleValue)
-                .average();
+                .toList();
     }
 
     /** Returns the protocol options that impose the given kind of limit. */
@@ -68,10 +72,7 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
 
     /** Formats the mean of a metric that the runs have, as "above X" if it is a lower bound in any of them. */
     String text(String name) {
-        boolean isLowerBound =
-                runs.stream().anyMatch(run -> MetricValues.of(run).get(name) instanceof LowerBound);
-        return (isLowerBound ? "above " : "")
-                + NumberFormats.fixed(measure(name).orElseThrow(), 2);
+        return MetricSample.mean(Metric.Unit.NUMBER, values(name)).meanText(mean -> NumberFormats.fixed(mean, 2));
     }
 
     /** Returns whether the offered load of an open-loop workload exceeds the throughput. */

@@ -2,6 +2,7 @@ package dev.lockstep.comparison;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
@@ -15,10 +16,7 @@ public final class Numbers {
 
     /** Formats a value with a number of decimals that suits its magnitude. */
     public static String of(double value) {
-        double size = Math.abs(value);
-        return NumberFormats.isInteger(value)
-                ? NumberFormats.integer((long) value)
-                : NumberFormats.fixed(value, size >= 1_000 ? 1 : size >= 1 ? 2 : 4);
+        return EstimateText.of(value);
     }
 
     /** Like {@link #of}, with a plus sign before positive values. */
@@ -28,10 +26,7 @@ public final class Numbers {
 
     /** Formats an estimate as {@code mean ± half-width}. */
     public static String interval(Estimate estimate) {
-        Double halfWidth = estimate.halfWidth();
-        return estimate.meanText(Numbers::signed)
-                + (halfWidth == null ? "" : " ± " + of(halfWidth))
-                + estimate.intervalMark();
+        return EstimateText.signed(estimate, 1, "");
     }
 
     /** Formats a p-value. */

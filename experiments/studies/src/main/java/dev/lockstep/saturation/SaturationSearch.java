@@ -4,12 +4,12 @@ import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,14 +145,14 @@ public final class SaturationSearch {
 
     /** Returns the mean saturation rate, or null if a seed has no passing rate or no failing rate. */
     private static @Nullable Estimate rate(List<Found> found) {
-        SummaryStatistics rates = new SummaryStatistics();
+        List<Double> rates = new ArrayList<>();
         for (Found one : found) {
             if (one.seed().brokenRate() == null || one.seed().keptRate() == null) {
                 return null;
             }
-            rates.addValue(Objects.requireNonNull(one.seed().keptRate()));
+            rates.add(Objects.requireNonNull(one.seed().keptRate()));
         }
-        return Estimate.ofMetric(Metric.Unit.PER_SECOND, rates);
+        return MetricSample.mean(Metric.Unit.PER_SECOND, rates);
     }
 
     private static int median(List<Found> found) {

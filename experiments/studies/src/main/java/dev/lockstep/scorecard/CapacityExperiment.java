@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Measured;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Workload;
@@ -98,11 +99,11 @@ final class CapacityExperiment {
         trial.curve.addAll(experiment.rampUp(false));
         experiment.record(Criterion.THROUGHPUT, trial.curve);
         if (trial.seed == plan.seeds().at(0)) {
-            Double peak = trial.values.get(Criterion.THROUGHPUT);
+            Measured peak = trial.values.get(Criterion.THROUGHPUT);
             if (peak == null) {
                 trial.put(Criterion.LOADED_RECOVERY, null, experiment.whyStopped);
             } else {
-                LoadedCrashExperiment.run(plan, trial, peak);
+                LoadedCrashExperiment.run(plan, trial, peak.value());
             }
         }
     }
@@ -140,7 +141,7 @@ final class CapacityExperiment {
         }
         // a server's clients have a fixed number of connections, which may be the bottleneck
         if (isLowerBound || trial.contender.capabilities().poolsConnections()) {
-            trial.lowerBounds.add(criterion);
+            trial.values.computeIfPresent(criterion, (same, peak) -> peak.withLowerBound(true));
         }
     }
 

@@ -5,15 +5,17 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scorecard.CapacityExperiment.Step;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
+import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
 
 /** The results of one protocol. */
@@ -32,20 +34,17 @@ public final class ProtocolScores {
     }
 
     void add(Trial trial) {
-        trial.values.forEach((criterion, value) -> scores.put(
-                criterion,
-                score(criterion).with(trial.seed, trial.observations.getOrDefault(criterion, Measured.of(value)))));
+        trial.values.forEach(
+                (criterion, value) -> scores.put(criterion, score(criterion).with(trial.seed, value)));
         trial.absent.forEach(
                 (criterion, reason) -> scores.put(criterion, score(criterion).without(reason)));
-        trial.lowerBounds.forEach(
-                criterion -> scores.put(criterion, score(criterion).asLowerBound()));
         trial.curve.forEach(step -> steps.computeIfAbsent(step.inFlight(), unseen -> new ArrayList<>())
                 .add(step));
         staleness = staleness.plus(trial.staleness);
     }
 
     /** Derives a criterion from its values under the benign faults that apply to the cluster, seed by seed. */
-    void combine(Criterion criterion, Seeds seeds, BinaryOperator<Double> operator) {
+    void combine(Criterion criterion, Seeds seeds, DoubleBinaryOperator operator) {
         List<Score> parts = Disruption.BENIGN.stream()
                 .filter(disruption -> contender.scenario().nodes() >= disruption.fewestNodes())
                 .map(disruption -> score(criterion.under(disruption)))
@@ -54,17 +53,18 @@ public final class ProtocolScores {
         for (int i = 0; i < seeds.count(); i++) {
             long seed = seeds.at(i);
             Optional<Score> lacking = parts.stream()
-                    .filter(part -> !part.values().containsKey(seed))
+                    .filter(part -> !part.observations().containsKey(seed))
                     .findFirst();
             all = lacking.isPresent()
                     ? all.without(lacking.get().whyAbsent())
                     : all.with(
                             seed,
                             parts.stream()
-                                    .map(part -> part.values().getOrDefault(seed, 0.0))
-                                    .reduce(0.0, operator));
+                                    .map(part -> Objects.requireNonNull(
+                                            part.observations().get(seed)))
+                                    .reduce(Measured.of(0), (some, next) -> some.combine(next, operator)));
         }
-        scores.put(criterion, parts.stream().anyMatch(Score::isLowerBound) ? all.asLowerBound() : all);
+        scores.put(criterion, all);
     }
 
     public Contender contender() {
@@ -96,7 +96,6 @@ public final class ProtocolScores {
     }
 
     private static Estimate estimate(List<Step> ofSeeds, Function<Step, Double> value) {
-        return Estimate.ofMetric(
-                Metric.Unit.NUMBER, Score.statistics(ofSeeds.stream().map(value).toList()));
+        return MetricSample.mean(Metric.Unit.NUMBER, ofSeeds.stream().map(value).toList());
     }
 }

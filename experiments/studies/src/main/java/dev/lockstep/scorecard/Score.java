@@ -4,11 +4,10 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Measured;
 import dev.lockstep.sweep.MetricSample;
-import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,36 +16,27 @@ import org.jspecify.annotations.Nullable;
  * @param observations the value of each seed that has one
  * @param whyAbsent why the first seed without a value has none; empty if all seeds have one
  * @param seeds the number of seeds that were tried
- * @param isLowerBound whether the measurement ended at a limit, so that the true value may be higher
  */
-public record Score(
-        Criterion criterion,
-        SortedMap<Long, Measured> observations,
-        String whyAbsent,
-        int seeds,
-        boolean isLowerBound) {
+public record Score(Criterion criterion, SortedMap<Long, Measured> observations, String whyAbsent, int seeds) {
 
     static Score empty(Criterion criterion) {
-        return new Score(criterion, new TreeMap<>(), "", 0, false);
-    }
-
-    Score with(long seed, double value) {
-        return with(seed, Measured.of(value));
+        return new Score(criterion, new TreeMap<>(), "", 0);
     }
 
     Score with(long seed, Measured value) {
         SortedMap<Long, Measured> more = new TreeMap<>(observations);
         more.put(seed, value);
-        return new Score(criterion, more, whyAbsent, seeds + 1, isLowerBound);
+        return new Score(criterion, more, whyAbsent, seeds + 1);
     }
 
     Score without(String reason) {
         boolean replaces = whyAbsent.isEmpty() || reason.equals(Trial.CHECK_FAILED);
-        return new Score(criterion, observations, replaces ? reason : whyAbsent, seeds + 1, isLowerBound);
+        return new Score(criterion, observations, replaces ? reason : whyAbsent, seeds + 1);
     }
 
-    Score asLowerBound() {
-        return new Score(criterion, observations, whyAbsent, seeds, true);
+    /** Returns whether a measurement ended at a limit, so that the true value may be higher. */
+    public boolean isLowerBound() {
+        return observations.values().stream().anyMatch(Measured::isLowerBound);
     }
 
     /** Returns the value of each seed that has one. */
@@ -54,6 +44,14 @@ public record Score(
         SortedMap<Long, Double> values = new TreeMap<>();
         observations.forEach((seed, observation) -> values.put(seed, observation.value()));
         return values;
+    }
+
+    /** Returns the values for inference. A throughput below the peak was still measured, so it counts as exact. */
+    public List<Measured> sample() {
+        boolean isThroughput = criterion.unit().equals(Criterion.THROUGHPUT.unit());
+        return observations.values().stream()
+                .map(value -> isThroughput ? value.withLowerBound(false) : value)
+                .toList();
     }
 
     /** Returns whether every seed has a value. Otherwise the mean is biased towards the runs that went well. */
@@ -69,11 +67,7 @@ public record Score(
         if (observations.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)) {
             return null;
         }
-        Estimate estimate =
-                MetricSample.of(observations.values()).estimate(isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER);
-        // a throughput below the peak was still measured, so it keeps its interval
-        boolean isCensored = isLowerBound && !criterion.unit().equals(Criterion.THROUGHPUT.unit());
-        return isCensored ? estimate.marked(Estimate.Bound.LOWER, null) : estimate;
+        return MetricSample.of(sample()).estimate(isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER);
     }
 
     /**
@@ -84,25 +78,21 @@ public record Score(
         if (!isPositive() || !other.isPositive() || !observations.keySet().equals(other.observations.keySet())) {
             return null;
         }
-        Estimate logarithm = Estimate.of(statistics(values().entrySet().stream()
-                .map(seed -> StrictMath.log(seed.getValue()
-                        / Objects.requireNonNull(other.observations.get(seed.getKey()))
-                                .value()))
-                .toList()));
-        Double low = logarithm.low();
-        Double high = logarithm.high();
-        return low == null || high == null
+        Estimate logarithm = MetricSample.mean(
+                Metric.Unit.NUMBER,
+                values().entrySet().stream()
+                        .map(seed -> StrictMath.log(seed.getValue()
+                                / Objects.requireNonNull(other.observations.get(seed.getKey()))
+                                        .value()))
+                        .toList());
+        Double halfWidth = logarithm.halfWidth();
+        double mean = logarithm.mean();
+        return halfWidth == null
                 ? null
-                : new Ratio(StrictMath.exp(logarithm.mean()), StrictMath.exp(low), StrictMath.exp(high));
+                : new Ratio(StrictMath.exp(mean), StrictMath.exp(mean - halfWidth), StrictMath.exp(mean + halfWidth));
     }
 
     private boolean isPositive() {
         return isComplete() && values().values().stream().allMatch(value -> value > 0);
-    }
-
-    static SummaryStatistics statistics(Collection<Double> values) {
-        SummaryStatistics statistics = new SummaryStatistics();
-        values.forEach(statistics::addValue);
-        return statistics;
     }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LatencyHistogram;
-import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -32,15 +31,9 @@ final class Trial {
     final Contender contender;
     final long seed;
     final List<SweepRun> runs = new ArrayList<>();
-    final Map<Criterion, Double> values = new LinkedHashMap<>();
+    final Map<Criterion, Measured> values = new LinkedHashMap<>();
     /** The reason for each criterion that has no value. */
     final Map<Criterion, String> absent = new LinkedHashMap<>();
-
-    /** The criteria whose true value may be higher. */
-    final List<Criterion> lowerBounds = new ArrayList<>();
-
-    /** The values whose intervals may be unreliable, with what their runs show about other seeds. */
-    final Map<Criterion, Measured> observations = new LinkedHashMap<>();
 
     final List<CapacityExperiment.Step> curve = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
@@ -76,25 +69,15 @@ final class Trial {
         for (int index = 0; index < count; index++) {
             Trial part = new Trial(contender, seed, index);
             experiment.accept(part);
-            part.values.forEach((criterion, value) -> values.merge(criterion, value / count, Double::sum));
+            part.values.forEach((criterion, value) ->
+                    values.merge(criterion, value.dividedBy(count), (sum, next) -> sum.combine(next, Double::sum)));
             part.absent.forEach((criterion, reason) ->
                     absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
-            part.observations.forEach((criterion, one) -> observations.put(
-                    criterion, addPart(observations.getOrDefault(criterion, Measured.of(0)), one, count)));
             runs.addAll(part.runs);
-            lowerBounds.addAll(part.lowerBounds);
             notes.addAll(part.notes);
             staleness = staleness.plus(part.staleness);
         }
         values.keySet().removeAll(absent.keySet());
-    }
-
-    private static Measured addPart(Measured sum, Measured part, int parts) {
-        return new Measured(
-                sum.value() + part.value() / parts,
-                false,
-                sum.cliff() + part.cliff() / parts,
-                sum.dependsOnLeader() || part.dependsOnLeader());
     }
 
     Run prepare(Scenario scenario, Observer... observers) {
@@ -128,10 +111,7 @@ final class Trial {
         if (value == null) {
             absent.put(criterion, whyAbsent);
         } else {
-            values.put(criterion, value.doubleValue());
-            if (value instanceof LowerBound) {
-                lowerBounds.add(criterion);
-            }
+            values.put(criterion, Measured.of(value));
         }
     }
 
@@ -141,10 +121,7 @@ final class Trial {
 
     /** Records that the value of a criterion, if it has one, varies over the seeds as a metric of a run does. */
     void observe(Criterion criterion, SweepRun run, String metric) {
-        Double value = values.get(criterion);
-        if (value != null) {
-            observations.put(criterion, Measured.in(run, metric, value));
-        }
+        values.computeIfPresent(criterion, (same, value) -> value.withRisksOf(run, metric));
     }
 
     void omit(List<Criterion> criteria, String reason) {

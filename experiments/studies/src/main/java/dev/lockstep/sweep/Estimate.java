@@ -159,15 +159,17 @@ public record Estimate(
      * @param number formats each number
      */
     public String text(DoubleFunction<String> number) {
+        return meanText(number) + intervalText(number) + intervalMark();
+    }
+
+    /** Formats the interval that follows the mean; empty if there is none. */
+    String intervalText(DoubleFunction<String> number) {
         Double low = low();
         Double high = high();
         if (halfWidth == null || low == null || high == null) {
-            return meanText(number);
+            return "";
         }
-        String interval = isCut()
-                ? " (" + number.apply(low) + " to " + number.apply(high) + ")"
-                : " ± " + number.apply(halfWidth);
-        return number.apply(mean) + interval + intervalMark();
+        return isCut() ? " (" + number.apply(low) + " to " + number.apply(high) + ")" : " ± " + number.apply(halfWidth);
     }
 
     /** Formats the mean without its interval, and says if it is a bound. */

@@ -4,6 +4,7 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +31,17 @@ public final class EstimateText {
 
     /** Like {@link #of(Estimate)}, in another unit, such as percent. */
     public static String of(@Nullable Estimate estimate, double scale) {
-        if (estimate == null) {
-            return NONE;
-        }
-        double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
-        int place = place(estimate, scale, halfWidth);
-        String text = rounded(halfWidth, place) == 0
-                ? estimate.meanText(value -> trimmed(scale * value, place))
-                : estimate.marked(estimate.bound(), null).text(value -> text(scale * value, place));
-        return text + (isUnreliable(estimate) ? UNRELIABLE : "");
+        return estimate == null ? NONE : numbers(estimate, scale, "", "") + (isUnreliable(estimate) ? UNRELIABLE : "");
+    }
+
+    /** Formats an estimate for text that has no {@link #legend}, with a unit after each number and its marks in words. */
+    public static String spelledOut(Estimate estimate, double scale, String unit) {
+        return numbers(estimate, scale, "", unit) + estimate.intervalMark();
+    }
+
+    /** Like {@link #spelledOut}, for a difference, which has a plus sign if it is positive. */
+    public static String signed(Estimate estimate, double scale, String unit) {
+        return numbers(estimate, scale, "+", unit) + estimate.intervalMark();
     }
 
     /** Formats a value that has no interval. */
@@ -60,6 +63,17 @@ public final class EstimateText {
                 .sorted()
                 .map(reason -> UNRELIABLE + " unreliable interval: " + reason.explanation());
         return Stream.of(interval, bounds, risks).flatMap(Stream::distinct).toList();
+    }
+
+    private static String numbers(Estimate estimate, double scale, String plus, String unit) {
+        double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
+        int place = place(estimate, scale, halfWidth);
+        String sign = rounded(scale * estimate.mean(), place) > 0 ? plus : "";
+        if (rounded(halfWidth, place) == 0) {
+            return estimate.meanText(mean -> sign + trimmed(scale * mean, place) + unit);
+        }
+        DoubleFunction<String> number = value -> text(scale * value, place) + unit;
+        return estimate.meanText(mean -> sign + number.apply(mean)) + estimate.intervalText(number);
     }
 
     private static boolean isUnreliable(Estimate estimate) {

@@ -5,7 +5,6 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.network.Topology;
-import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
@@ -122,14 +121,14 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
 
     Map<String, Measured> observations(Map<String, ? extends Number> values) {
         Map<String, Measured> observations = new LinkedHashMap<>();
-        values.forEach((name, value) -> observations.put(name, observation(name, value)));
+        values.forEach((name, value) -> observations.put(name, mark(name, Measured.of(value))));
         return observations;
     }
 
-    Measured observation(String name, Number value) {
+    Measured mark(String name, Measured value) {
         return new Measured(
-                value.doubleValue(),
-                value instanceof LowerBound,
+                value.value(),
+                value.isLowerBound(),
                 cliffMillis.getOrDefault(name.replaceFirst("^(steady|read|write)Latency", "latency"), 0.0),
                 dependsOnLeader(name));
     }

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 
 /**
  * The value of a metric in one run, with what the run shows about the values of other seeds. It is no
@@ -28,9 +29,32 @@ public record Measured(double value, boolean isLowerBound, double cliff, boolean
         return isLowerBound ? Float.MAX_VALUE : value;
     }
 
-    /** Returns a value, which may be a {@link LowerBound}, that has the risks of the named metric in a run. */
-    public static Measured in(SweepRun run, String metric, Number value) {
-        return IntervalRisks.of(run.cell().scenario(), run.result()).observation(metric, value);
+    /** Returns a copy that is, or is not, a lower bound. */
+    public Measured withLowerBound(boolean isBound) {
+        return new Measured(value, isBound, cliff, dependsOnLeader);
+    }
+
+    /** Returns a copy with the interval risks that the named metric has in a run. */
+    public Measured withRisksOf(SweepRun run, String metric) {
+        return IntervalRisks.of(run.cell().scenario(), run.result()).mark(metric, this);
+    }
+
+    /** Returns a copy divided by a positive number. */
+    public Measured dividedBy(double divisor) {
+        return new Measured(value / divisor, isLowerBound, cliff / divisor, dependsOnLeader);
+    }
+
+    /**
+     * Combines two values into one that has the marks of both.
+     *
+     * @param operator must not decrease if an argument increases, as a sum or a maximum
+     */
+    public Measured combine(Measured other, DoubleBinaryOperator operator) {
+        return new Measured(
+                operator.applyAsDouble(value, other.value),
+                isLowerBound || other.isLowerBound,
+                operator.applyAsDouble(cliff, other.cliff),
+                dependsOnLeader || other.dependsOnLeader);
     }
 
     /** Returns the metrics of a run by name, in the order of {@link RunFigures}. */

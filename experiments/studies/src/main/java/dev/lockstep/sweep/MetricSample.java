@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
+import java.util.Collection;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,11 @@ public final class MetricSample {
         MetricSample sample = new MetricSample();
         observations.forEach(sample::add);
         return sample;
+    }
+
+    /** Returns the estimate from some values, at least one, each of which may be a {@code LowerBound}. */
+    public static Estimate mean(Metric.Unit unit, Collection<? extends Number> values) {
+        return of(values.stream().map(Measured::of).toList()).estimate(unit);
     }
 
     public void add(Measured observation) {

@@ -1,7 +1,6 @@
 package dev.lockstep.threshold;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
@@ -62,36 +61,32 @@ public record ThresholdMeasure(String name, String figure, Unit unit) {
      * @param extraMetrics metrics of the run that are not part of its result
      */
     OptionalDouble value(RunResult result, Map<String, Double> extraMetrics) {
+        return find(result, extraMetrics).stream()
+                .mapToDouble(Number::doubleValue)
+                .findAny();
+    }
+
+    /** Like {@link #value(RunResult, Map)}, but the value may be a {@link LowerBound}. */
+    @Internal
+    public Optional<Number> find(RunResult result, Map<String, Double> extraMetrics) {
         Optional<Metric> common = MetricRegistry.common().find(figure);
         Map<String, Number> values = MetricValues.of(result);
         values.putAll(extraMetrics);
         Number value = values.get(
                 values.containsKey(figure) ? figure : common.map(Metric::name).orElse(figure));
-        if (value == null) {
-            return OptionalDouble.empty();
-        }
-        OperationCounts operations = result.operations();
         // A caller of the constructor can request a count as a fraction of the invoked operations.
         boolean isCount =
                 common.filter(metric -> metric.unit() == Metric.Unit.COUNT).isPresent();
-        if (unit != Unit.SHARE || isCanonicalName() || !isCount) {
-            return OptionalDouble.of(value.doubleValue());
+        if (value == null || unit != Unit.SHARE || isCanonicalName() || !isCount) {
+            return Optional.ofNullable(value);
         }
-        return operations.invoked() == 0
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(value.doubleValue() / operations.invoked());
+        long invoked = result.operations().invoked();
+        return invoked == 0 ? Optional.empty() : Optional.of(value.doubleValue() / invoked);
     }
 
     /** Returns whether the value of the metric in a run is only a lower bound. */
-    @Internal
-    public boolean isLowerBound(RunResult result) {
-        return !result.lowerBounds().isEmpty()
-                && MetricValues.of(result)
-                                .get(MetricRegistry.common()
-                                        .find(figure)
-                                        .map(Metric::name)
-                                        .orElse(figure))
-                        instanceof LowerBound;
+    boolean isLowerBound(RunResult result) {
+        return !result.lowerBounds().isEmpty() && find(result, Map.of()).orElse(0) instanceof LowerBound;
     }
 
     /**

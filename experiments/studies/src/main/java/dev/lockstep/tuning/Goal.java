@@ -6,6 +6,7 @@ import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Estimate.Bound;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
 import java.util.Collection;
@@ -68,21 +69,18 @@ public record Goal(
 
     /** Formats a value with its unit. */
     public String text(double value) {
-        return text(value, value);
+        if (measure != null && measure.unit() != Unit.NUMBER) {
+            return measure.text(value);
+        }
+        double size = Math.abs(value);
+        return String.format(Locale.ROOT, size >= 1_000 ? "%,.0f" : size >= 10 ? "%.1f" : "%.3f", value);
     }
 
     /** Formats an estimate with its confidence interval, if it has one. */
     public String text(Estimate estimate) {
-        return estimate.text(value -> text(value, estimate.mean()));
-    }
-
-    /** Formats a value with a precision that suits the magnitude of {@code other}. */
-    private String text(double value, double other) {
-        if (measure != null && measure.unit() != Unit.NUMBER) {
-            return measure.text(value);
-        }
-        double size = Math.abs(other);
-        return String.format(Locale.ROOT, size >= 1_000 ? "%,.0f" : size >= 10 ? "%.1f" : "%.3f", value);
+        return measure != null && measure.unit() == Unit.SHARE
+                ? EstimateText.spelledOut(estimate, 100, "%")
+                : EstimateText.spelledOut(estimate, 1, measure == null ? "" : unit());
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.lockstep.tuning;
 
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -123,8 +122,8 @@ final class RunEvaluator implements Evaluator {
             bounds.addSimulated(run.cell().scenario(), result, Map.of(), "");
             bounds.crossed().forEach(bound -> violated.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));
-            double value = measure.value(result).orElse(Double.NaN);
-            values.add(Measured.in(run, measure.figure(), LowerBound.when(measure.isLowerBound(result), value)));
+            Measured value = Measured.of(measure.find(result, Map.of()).orElse(Double.NaN));
+            values.add(value.withRisksOf(run, measure.figure()));
             service.add(ServiceLevel.of(scenario, result));
         }
 

@@ -29,8 +29,9 @@ class SteadyExperimentTest {
 
     private static double pbftMedian(String regions) {
         return Objects.requireNonNull(steady(plan("network: {topology: {regions: {names: [" + regions + "]}}}"), 0)
-                .values
-                .get(Criterion.LATENCY_P50));
+                        .values
+                        .get(Criterion.LATENCY_P50))
+                .value();
     }
 
     @Tag("ci")
@@ -43,10 +44,9 @@ class SteadyExperimentTest {
     @Test
     void theLatencyOfAnElectedLeaderDependsOnItsRegion() {
         Trial trial = steady(plan("network: {topology: {regions: {names: [us-east-1, us-west-2]}}}"), 1);
-        Measured median = Objects.requireNonNull(trial.observations.get(Criterion.LATENCY_P50));
+        Measured median = Objects.requireNonNull(trial.values.get(Criterion.LATENCY_P50));
 
         assertThat(median.dependsOnLeader()).isTrue();
-        assertThat(median.value()).isEqualTo(trial.values.get(Criterion.LATENCY_P50));
     }
 
     @Test
@@ -55,14 +55,14 @@ class SteadyExperimentTest {
         Trial trial = steady(plan, 1);
         SteadyExperiment.scale(plan, trial, trial.contender.scenario());
 
-        assertThat(trial.values.get(Criterion.MESSAGES.at(4)))
-                .isCloseTo(trial.values.get(Criterion.MESSAGES), withinPercentage(10));
+        assertThat(trial.values.get(Criterion.MESSAGES.at(4)).value())
+                .isCloseTo(trial.values.get(Criterion.MESSAGES).value(), withinPercentage(10));
     }
 
     @Test
     void theLatencyOfAnOverloadedProtocolIsALowerBound() {
         Trial trial = steady(plan("costs: {receiveMessage: 60ms}"), 0);
 
-        assertThat(trial.lowerBounds).contains(Criterion.LATENCY_P99);
+        assertThat(trial.values.get(Criterion.LATENCY_P99).isLowerBound()).isTrue();
     }
 }
