@@ -1,30 +1,18 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.page.PageFile;
-import dev.lockstep.report.Origin;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.ScorecardReport;
-import dev.lockstep.report.SweepLines;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.ConsoleProgress;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Protocols;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.ScorecardTask;
+import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.ProtocolScores;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.scorecard.ScorecardBuilder;
-import dev.lockstep.scorecard.ScorecardExecution;
 import dev.lockstep.scorecard.ScorecardResult;
-import dev.lockstep.store.Capsule;
-import dev.lockstep.store.CommandForm;
-import dev.lockstep.store.ConsoleText;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepSink;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -104,11 +92,10 @@ public final class Scorecard {
      * @throws CancellationException if the thread is interrupted
      */
     public Result run() {
-        int workers = Runtime.getRuntime().availableProcessors();
-        ProgressListener progress = ProgressListener.both(
-                ProgressListener.cancellingWhen(Thread.currentThread()::isInterrupted),
-                new ConsoleProgress("scorecard"));
-        return new Result(ScorecardExecution.run(settings.get().build(), workers, progress, SweepSink.NONE));
+        ScorecardTask task =
+                new ScorecardTask(settings.get().build(), Runtime.getRuntime().availableProcessors(), null);
+        Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("compare"));
+        return new Result(task.result(), outcome);
     }
 
     private Scorecard with(UnaryOperator<ScorecardBuilder> change) {
@@ -116,55 +103,46 @@ public final class Scorecard {
     }
 
     /** A finished scorecard. */
-    public static final class Result {
+    public static final class Result extends StudyResult<Result> {
 
         private final ScorecardResult result;
-        private final ScorecardReport report;
-        private final List<Path> capsules;
+        private final Outcome outcome;
 
-        private Result(ScorecardResult result) {
+        private Result(ScorecardResult result, Outcome outcome) {
             this.result = result;
-            this.report = new ScorecardReport(result);
-            this.capsules = result.writeCapsules(Capsule.defaultDirectory());
-            // also for a caller that neither prints nor asserts
-            result.failures().forEach(failure -> System.err.println("lockstep: " + failure.text()));
-            if (result.checks().status() == CheckStatus.UNDECIDED) {
-                System.err.println("lockstep: " + CheckText.verdict(result.checks(), "runs") + " of the scorecard");
-            }
+            this.outcome = outcome;
         }
 
-        /** Prints the table, the trade-offs and the verdict. After a failure, also prints the replay command. */
+        @Override
+        Outcome outcome() {
+            return outcome;
+        }
+
+        // These four overrides retain the return type that compiled callers link to.
+
+        @Override
         public Result print() {
-            ConsoleText.standardOutput().println(this);
-            return this;
+            return super.print();
         }
 
-        /** Writes every row and the charts as a self-contained {@code .html} page, or as {@code .md}. */
+        @Override
         public Result report(Path file) {
-            PageFile.write(
-                    Origin.on(
-                            report.page("# run the Java program that wrote this page"),
-                            List.of(result.plan().contenders().get(0).scenario().effectiveRevision())),
-                    file);
-            return this;
+            return super.report(file);
         }
 
-        /** Like {@link #report(Path)}. */
+        @Override
         public Result report(String file) {
-            return report(Path.of(file));
+            return super.report(file);
         }
 
-        /** Throws an {@link AssertionError} unless every check passed. */
+        @Override
         public Result assertPassed() {
-            if (!result.held() || result.checks().status() != CheckStatus.PASSED) {
-                throw new AssertionError(toString());
-            }
-            return this;
+            return super.assertPassed();
         }
 
         /** Returns the trade-offs as sentences. */
         public List<String> conclusions() {
-            return report.conclusions();
+            return new ScorecardReport(result).conclusions();
         }
 
         /** Returns the names of all rows, such as {@code latencyP99Millis} and {@code leaderCrash.recoverySeconds}. */
@@ -194,22 +172,6 @@ public final class Scorecard {
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(kind + "=" + name + " must be one of: "
                             + all.stream().map(nameOf).collect(Collectors.joining(", "))));
-        }
-
-        /** Returns the output of {@link #print}. */
-        @Override
-        public String toString() {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-            out.println(ScorecardReport.heading(result.plan()));
-            report.lead().printBefore(report::print, out);
-            if (!capsules.isEmpty()) {
-                Class<?> protocol =
-                        Protocols.named(result.failures().get(0).protocol()).getClass();
-                SweepLines.replay(capsules.get(0), arguments -> CommandForm.forProtocol(protocol, arguments))
-                        .forEach(out::println);
-            }
-            return bytes.toString(StandardCharsets.UTF_8).stripTrailing();
         }
     }
 }

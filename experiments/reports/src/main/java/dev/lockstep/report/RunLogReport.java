@@ -29,7 +29,7 @@ final class RunLogReport {
     RunLogReport(RunLog log) {
         this.log = log;
         this.checks = log.checks();
-        this.notes = new NoteReport(log.notes(), note -> true, log::nameOf);
+        this.notes = new NoteReport(log.notes(), note -> !log.isIntended(note.kind()), log::nameOf);
     }
 
     /** Returns the verdict of the checks, or empty if no run counts. */

@@ -1,96 +1,73 @@
 package dev.lockstep.report;
 
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
-import dev.lockstep.page.Fact;
-import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.RunNote;
-import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scorecard.Contender;
 import dev.lockstep.scorecard.Criterion;
-import dev.lockstep.scorecard.Disruption;
 import dev.lockstep.scorecard.ProtocolScores;
 import dev.lockstep.scorecard.ProtocolScores.CurvePoint;
 import dev.lockstep.scorecard.Schedule;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.scorecard.ScorecardPlan;
 import dev.lockstep.scorecard.ScorecardResult;
-import dev.lockstep.scorecard.ScorecardResult.Failure;
 import dev.lockstep.scorecard.ScorecardResult.Section;
 import dev.lockstep.sweep.Estimate;
-import java.io.PrintStream;
+import dev.lockstep.sweep.EstimateText;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A scorecard as one terminal screen, as a page with every row, and as JSON. */
+/** A scorecard as an outcome: a summary of a few rows, and the conclusions and all rows as its details. */
 @Internal
 public final class ScorecardReport {
 
-    private static final int LINE_WIDTH = 100;
-
-    /** A scorecard causes overloads and outages in order to score them, and varies the leader's region itself. */
-    private static final ImmutableSet<RunNote.Kind> INTENDED = Sets.immutableEnumSet(
-            RunNote.Kind.UNSERVED, RunNote.Kind.OPEN_OUTAGE, RunNote.Kind.OVERLOAD, RunNote.Kind.FIXED_LEADER);
-
     private final ScorecardResult result;
     private final ScorecardPlan plan;
-    private final NoteReport runNotes;
 
     public ScorecardReport(ScorecardResult result) {
         this.result = result;
         this.plan = result.plan();
-        this.runNotes = new NoteReport(result.runNotes(), note -> !INTENDED.contains(note.kind()));
     }
 
     /** Returns the first line, which is known before any run. */
-    public static String heading(ScorecardPlan plan) {
-        return "compare   " + names(plan, " | ") + "   " + conditions(plan);
+    public static String setUp(ScorecardPlan plan) {
+        Scenario first = plan.contenders().get(0).scenario();
+        IntSummaryStatistics nodes = plan.contenders().stream()
+                .mapToInt(contender -> contender.scenario().nodes())
+                .summaryStatistics();
+        return names(plan, " | ") + ": "
+                + (nodes.getMin() < nodes.getMax() ? nodes.getMin() + " to " : "")
+                + ReportNumbers.counted(nodes.getMax(), "node") + ", " + SetUpText.network(first) + ", "
+                + ReportNumbers.counted(first.clients(), "client") + ", " + EstimateText.of(plan.rate()) + " op/s, "
+                + EstimateText.of(100 * plan.load().operations().readShare()) + " % reads, seeds " + plan.seeds();
     }
 
-    /** Returns the verdict, the failures and the trade-offs. */
-    public Summary lead() {
-        Summary lead = new Summary()
-                .verdict(verdict())
-                .findings(result.failures().stream().map(Failure::text).toList());
-        if (result.checks().status() == CheckStatus.UNDECIDED) {
-            lead.checks(result.checks());
+    /** Returns the outcome, given the checks that the log has counted. */
+    public Outcome outcome(CheckSummary checks) {
+        Outcome outcome = new Outcome("Scorecard: " + names(plan, ", "), details())
+                .json(this::toJson)
+                .fingerprint(result.fingerprint());
+        // the measured run on real threads has no checks, but a node can fail in it
+        if (!result.failures().isEmpty() && checks.status() != CheckStatus.FAILED) {
+            outcome.summary().verdict(Verdicts.failed("on real threads"));
         }
-        conclusions().forEach(sentence -> lead.results(wrap(sentence)));
-        // each experiment has its own window and leaders, so their range says nothing
-        runNotes.notes().forEach(line -> lead.results(RunSummary.fit(line, Integer.MAX_VALUE)));
-        return lead.results(notes().stream().map(note -> "note: " + note).toList())
-                .results(unchecked());
-    }
-
-    /** Prints what follows the {@link #lead}. Together they fit one screen, so the verdict is not repeated. */
-    public void print(PrintStream out) {
-        out.println(summary());
-        out.println(legend());
-        doubts(Stream.of(Section.PERFORMANCE, Section.CONSISTENCY))
-                .forEach(line -> wrap(line).forEach(out::println));
-
-        if (result.checks().status() == CheckStatus.UNDECIDED) {
-            CheckText.lines(result.checks()).forEach(out::println);
-        }
-
-        out.println("fingerprint  " + result.fingerprint());
+        new ScorecardTable(result).addTo(outcome.summary(), notes());
+        outcome.summary().answer(unchecked());
+        return outcome;
     }
 
     /** Returns the trade-offs as sentences. */
@@ -100,8 +77,7 @@ public final class ScorecardReport {
                 .toList();
     }
 
-    /** Returns the fields of {@code --json}. */
-    public Map<String, Object> toJson() {
+    private Map<String, Object> toJson() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("seeds", plan.seeds().text());
         json.put("protocols", result.columns().stream().map(this::toJson).toList());
@@ -110,11 +86,9 @@ public final class ScorecardReport {
                 plan.contenders().stream().flatMap(contender -> contender.scenario().notes().stream());
         json.put(
                 "notes", Stream.concat(notes().stream(), ofScenarios).distinct().toList());
-        json.putAll(runNotes.fields());
-        json.put("checks", result.checks());
         json.put("unchecked", unchecked());
-        json.put("failures", result.failures().stream().map(Failure::text).toList());
-        json.put("held", result.held());
+        json.put("failures", result.failures());
+        json.put("held", result.failures().isEmpty());
         json.put("fingerprint", result.fingerprint());
         return json;
     }
@@ -146,36 +120,25 @@ public final class ScorecardReport {
         return json;
     }
 
-    /** Returns the page; {@code command} reproduces it. */
-    public Page page(String command) {
+    private Report details() {
         ScorecardCharts charts = new ScorecardCharts(result);
-        Report report = new Report("Trade-offs").banner(verdict());
-        report.findings(result.failures().stream().map(Failure::text).toList());
-        report.findings(unchecked());
-        conclusions().forEach(report::prose);
-        report.charts(() -> grid(
-                charts.latencyAgainstLoad("p50", CurvePoint::p50Millis),
-                charts.underFaults(Criterion.SERVED, "operations served in time during each fault")));
-        report.section("Scorecard")
-                .table(summary())
-                .prose(legend())
-                .prose(doubts(Stream.of(Section.values())))
-                .prose(notes());
+        Report report = new Report(Report.RESULT)
+                .charts(() -> grid(
+                        charts.latencyAgainstLoad("p50", CurvePoint::p50Millis),
+                        charts.underFaults(Criterion.SERVED, "operations served in time during each fault")));
+        conclusions().forEach(report.section("Trade-offs")::prose);
+        report.prose(EstimateText.legend(estimates()));
         for (Section section : Section.values()) {
             if (!result.criteria(section).isEmpty()) {
-                report.section(section.heading()).prose(method(section));
+                report.section(section.heading()).table(table(section)).gap().prose(method(section));
                 addCharts(section, charts, report);
-                TextTable table = table();
-                result.criteria(section).forEach(criterion -> addRow(table, criterion));
-                report.table(table);
             }
         }
-        report.section("Checks").checks(result.checks()).cost(Facts.of(new Fact("fingerprint", result.fingerprint())));
         for (Contender contender : plan.contenders()) {
             report.scenario(
                     "The scenario that the runs of " + contender.name() + " derive from:", contender.scenario());
         }
-        return runNotes.on(report.page("Scorecard: " + names(plan, ", "), conditions(plan), command));
+        return report;
     }
 
     private static void addCharts(Section section, ScorecardCharts charts, Report report) {
@@ -199,19 +162,11 @@ public final class ScorecardReport {
         return notes;
     }
 
-    private String legend() {
-        return "± is the 95 % confidence interval. Faults, at " + NumberFormats.significant(plan.faultRate(), 3)
-                + " op/s: mean served within "
-                + DurationText.format(plan.schedule().deadline()) + ", mean time to recover";
-    }
-
-    /** Explains the unreliable intervals in some sections. */
-    private List<String> doubts(Stream<Section> sections) {
-        return sections.flatMap(section -> result.criteria(section).stream())
-                .flatMap(row -> result.columns().stream().map(column -> column.score(row)))
-                .flatMap(score -> Optional.ofNullable(score.estimate()).map(Estimate::unreliable).stream())
-                .distinct()
-                .map(reason -> "unreliable: " + reason.explanation())
+    private List<Estimate> estimates() {
+        return result.criteria().stream()
+                .flatMap(row -> result.columns().stream()
+                        .map(column -> column.score(row).estimate()))
+                .filter(Objects::nonNull)
                 .toList();
     }
 
@@ -219,7 +174,7 @@ public final class ScorecardReport {
         Schedule schedule = plan.schedule();
         return switch (section) {
             case PERFORMANCE ->
-                "Values are means over the seeds ± 95 % confidence intervals. " + plan.saturatingClients()
+                "For the burst throughput, " + plan.saturatingClients()
                         + " closed-loop clients double their operations"
                         + " in flight until throughput peaks. The other rows are from "
                         + DurationText.format(schedule.steadyLength())
@@ -229,13 +184,14 @@ public final class ScorecardReport {
                 "One short run of the steady load in this JVM. CPU and allocation are those of the replicas; the heap"
                         + " includes clients and measurements.";
             case SCALING ->
-                "The same measurements with other numbers of replicas. Peak throughput is from the first seed only.";
+                "The same measurements with other numbers of replicas. Burst throughput is from the first seed only.";
             case FAULTS ->
-                "Each fault lasts " + DurationText.format(schedule.faultLength()) + ". An operation is served if it"
+                "Each fault lasts " + DurationText.format(schedule.faultLength()) + ", at "
+                        + EstimateText.of(plan.faultRate()) + " op/s. An operation is served if it"
                         + " succeeds within " + DurationText.format(schedule.deadline()) + " with a value that is not"
                         + " forged. Recovery is the time from the start of the fault until throughput is back at 80 %."
                         + " Faults target " + targets()
-                        + ". The crash at half of each protocol's peak throughput is from the"
+                        + ". The crash at half of each protocol's burst throughput is from the"
                         + " first seed only, and counts until the backlog has drained so far that operations stop missing the deadline.";
             case CONSISTENCY ->
                 "A stale read misses a write that was acknowledged before it began; these rows are without faults. Lost"
@@ -252,23 +208,13 @@ public final class ScorecardReport {
                 .collect(Collectors.joining(", "));
     }
 
-    private TextTable summary() {
-        TextTable table = table();
-        addRow(table, "nodes (tolerates crashed, Byz.)", ScorecardReport::cluster);
-        result.criteria(Section.PERFORMANCE).forEach(criterion -> addRow(table, criterion));
-        result.criteria(Section.REAL_THREADS).forEach(criterion -> addRow(table, criterion));
-        int largest = Collections.max(plan.sizes());
-        addRow(table, Criterion.THROUGHPUT.at(largest));
-        addRow(table, Criterion.MESSAGES.at(largest));
-        for (Disruption fault : Disruption.values()) {
-            addPair(table, fault.label(), Criterion.SERVED.under(fault), Criterion.RECOVERY.under(fault));
+    private TextTable table(Section section) {
+        TextTable table = new TextTable().text(section.heading().toLowerCase(Locale.ROOT));
+        result.columns().forEach(column -> table.figures(column.name()));
+        if (section == Section.FAULTS) {
+            addRow(table, "nodes (tolerates crashed, Byzantine)", ScorecardReport::cluster);
         }
-        addRow(table, Criterion.FORGED_READS.under(Disruption.BYZANTINE_LEADER), "  forged reads (%)");
-        addRow(table, Criterion.LOADED_RECOVERY);
-        addRow(table, Criterion.STALE_READS);
-        addRow(table, Criterion.STALENESS_P99);
-        addRow(table, Criterion.LOST_WRITES);
-        addRow(table, Criterion.CONVERGENCE);
+        result.criteria(section).forEach(row -> addRow(table, row.title(), column -> ScoreText.of(column.score(row))));
         return table;
     }
 
@@ -279,40 +225,9 @@ public final class ScorecardReport {
                 + ", " + contender.toleratedByzantine() + ")";
     }
 
-    private TextTable table() {
-        TextTable table = new TextTable().text("");
-        result.columns().forEach(column -> table.figures(column.name()));
-        return table;
-    }
-
-    private void addRow(TextTable table, Criterion criterion) {
-        addRow(table, criterion, criterion.title());
-    }
-
-    private void addRow(TextTable table, Criterion criterion, String label) {
-        addRow(table, label, column -> ScoreText.of(column.score(criterion)));
-    }
-
-    private void addPair(TextTable table, String label, Criterion first, Criterion second) {
-        addRow(
-                table,
-                label,
-                column -> Stream.of(first, second)
-                        .map(criterion -> ScoreText.meanOnly(column.score(criterion)))
-                        .distinct()
-                        .collect(Collectors.joining(", ")));
-    }
-
     private void addRow(TextTable table, String label, Function<ProtocolScores, String> cell) {
         table.row(Stream.concat(Stream.of(label), result.columns().stream().map(cell))
                 .toArray(String[]::new));
-    }
-
-    private Verdict verdict() {
-        if (!result.held() && result.checks().status() != CheckStatus.FAILED) {
-            return Verdicts.failed("on real threads");
-        }
-        return Verdicts.of(result.checks(), "runs");
     }
 
     /** Lists the properties that the verdict does not cover because a protocol does not claim them. */
@@ -335,25 +250,5 @@ public final class ScorecardReport {
 
     private static String names(ScorecardPlan plan, String separator) {
         return plan.contenders().stream().map(Contender::name).collect(Collectors.joining(separator));
-    }
-
-    private static String conditions(ScorecardPlan plan) {
-        return ReportNumbers.counted(plan.contenders().get(0).scenario().clients(), "client") + ", "
-                + NumberFormats.significant(plan.rate(), 3) + " op/s, "
-                + NumberFormats.significant(100 * plan.load().operations().readShare(), 3) + " % reads, seeds "
-                + plan.seeds();
-    }
-
-    private static List<String> wrap(String sentence) {
-        List<String> lines = new ArrayList<>();
-        String rest = sentence;
-        for (int end = rest.lastIndexOf(' ', LINE_WIDTH);
-                rest.length() > LINE_WIDTH && end > 0;
-                end = rest.lastIndexOf(' ', LINE_WIDTH)) {
-            lines.add(rest.substring(0, end));
-            rest = rest.substring(end + 1);
-        }
-        lines.add(rest);
-        return lines;
     }
 }

@@ -34,7 +34,8 @@ class ScorecardTest {
     @Test
     void allChecksPassAndEachProtocolHasItsSmallestCluster() {
         assertThat(RESULT.assertPassed().toString())
-                .containsOnlyOnce("note: default costs")
+                .containsOnlyOnce("[2] default costs")
+                .containsPattern("rejects forged values +no +yes +no")
                 .containsPattern("3 \\(1, 0\\) +4 \\(1, 1\\) +2 \\(1, 0\\)");
     }
 

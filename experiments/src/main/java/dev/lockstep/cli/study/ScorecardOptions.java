@@ -1,30 +1,25 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.Protocol;
-import dev.lockstep.recording.Recorder;
-import dev.lockstep.report.ScorecardReport;
+import dev.lockstep.runner.ScorecardTask;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
-import dev.lockstep.scorecard.ScorecardExecution;
 import dev.lockstep.scorecard.ScorecardPlan;
-import dev.lockstep.scorecard.ScorecardResult;
 import dev.lockstep.sweep.Axis;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -185,30 +180,6 @@ final class ScorecardOptions {
             OptionValues.createOutputDirectory(directory);
             session.addReport(directory.resolve("scorecard.html"));
         }
-        plan.contenders().forEach(contender -> session.runs(contender.scenario()));
-        session.status(ScorecardReport.heading(plan));
-        Recorder recorder = session.startRecording("scorecard", null);
-        ScorecardResult result;
-        try (ProgressDisplay progress = ProgressDisplay.ofTrials(session)) {
-            result = ScorecardExecution.run(plan, workers, progress, recorder);
-        }
-        session.fingerprint(result.fingerprint());
-        ScorecardReport report = new ScorecardReport(result);
-        Optional<Path> capsule = result.writeCapsules(directory).stream().findFirst();
-        if (session.isJson()) {
-            session.printJson(report.toJson());
-            capsule.ifPresent(session::printReplay);
-        } else {
-            session.printText(
-                    report.lead().findings(capsule.map(Failures::replayLines).orElse(List.of())), report::print);
-        }
-        session.writeReport(report::page);
-        return result.held()
-                ? ExitCode.HELD
-                : ExitCode.ofFailure(
-                        result.failures().stream()
-                                .map(ScorecardResult.Failure::violation)
-                                .toList(),
-                        session);
+        return ExitCode.of(CommandEntryPoint.run(new ScorecardTask(plan, workers, directory), session), session);
     }
 }

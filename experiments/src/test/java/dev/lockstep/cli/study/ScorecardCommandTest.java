@@ -31,25 +31,45 @@ class ScorecardCommandTest {
     private Path directory;
 
     @Test
-    void printsOneScreenAndWritesAPageThatOpensWithConclusionsAndCharts() throws IOException {
-        Output output = compare("raft gossip" + SMALL);
+    void theSummaryAndThePageLeadWithOneShortTable() throws IOException {
+        Output output = compare("raft gossip --summary" + SMALL);
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out.lines().filter(line -> !line.startsWith("report")))
-                .hasSizeLessThanOrEqualTo(45)
-                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
+                .hasSizeLessThanOrEqualTo(28)
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100))
+                .startsWith(
+                        "raft | gossip: 3 nodes, 0.5 ms round trip, 3 clients, 20 op/s, 50 % reads, seeds 1..2",
+                        "all checks held in all runs", "");
         assertThat(output.out)
-                .containsOnlyOnce("all checks held")
-                .doesNotContain("note: default costs")
+                .doesNotContain("default costs", "±", "has the lowest")
                 .containsOnlyOnce("network.congestionControl=CUBIC")
-                .contains("electionTimeoutMin=", "reads.mode=READ_INDEX", "persistence=")
-                .containsPattern("majority partition +0 %, .* 100 %, 0 s")
-                .containsPattern("leader crash +\\d[^,]*, 1\\.\\d")
-                .containsPattern("p99 staleness \\(ms\\) +no stale reads")
-                .contains("gossip has the lowest median latency", "raft stops", "raft had no stale read")
+                .containsPattern("serves without a majority +no +yes")
+                .containsPattern("rejects forged values +no +no")
+                .containsPattern("loses acknowledged writes +no +yes")
+                .containsPattern("recovery from a leader crash \\(s\\) \\[2] +1\\.\\d")
+                .contains("[2] at 20 op/s; timeouts differ: raft 1s to 2s, gossip 1s; no leader in gossip")
+                .contains("burst throughput, 2 nodes (op/s)")
                 .contains("not checked: linearizability of gossip; Byzantine runs of raft, gossip");
         String html = Files.readString(directory.resolve("scorecard.html"));
-        assertThat(html.substring(html.indexOf("<main>"), html.indexOf("<table>")))
-                .contains("gossip has the lowest median latency", "p50 latency against load");
+        assertThat(html.substring(html.indexOf("<main>"), html.indexOf("</main>")))
+                .containsSubsequence(
+                        "all checks held",
+                        "serves without a majority",
+                        "p50 latency against load",
+                        "gossip has the lowest median latency",
+                        "raft stops",
+                        "raft had no stale read",
+                        "no majority: served in time",
+                        "no stale reads")
+                .contains("electionTimeoutMin=", "reads.mode=READ_INDEX", "persistence=");
+    }
+
+    @Test
+    void aLoadThatIsNotSustainedMarksTheLatency() {
+        assertThat(compare("gossip anti-entropy --summary" + SMALL.replace("=1ms", "=200ms")).out)
+                .containsPattern("p50 latency \\(ms\\) \\[1]")
+                .containsOnlyOnce("gossip does not sustain the offered load")
+                .contains("[1] gossip does not sustain");
     }
 
     @Tag("full")
@@ -91,7 +111,7 @@ class ScorecardCommandTest {
         assertThat(output.exitCode).isOne();
         assertThat(output.out)
                 .contains("violation of at-most-one-primary", "A CHECK FAILED")
-                .containsPattern("minority partition .* check failed")
+                .containsPattern("minority partition: .* check failed")
                 .doesNotContain("primary-backup had no stale read", "all checks held");
         Path capsule = directory.resolve("capsule-primary-backup-minority-partition-seed-1.json");
         assertThat(run("replay", capsule.toString()).out).contains("reproduced: ");
@@ -115,7 +135,7 @@ class ScorecardCommandTest {
         assertThat(output.out)
                 .containsPattern("p50 latency \\(ms\\) .* check failed")
                 .contains("violation of progress")
-                .doesNotContain("highest peak throughput", "all checks held");
+                .doesNotContain("highest burst throughput", "all checks held");
     }
 
     @Tag("full")
@@ -132,7 +152,7 @@ class ScorecardCommandTest {
     void aCellThatDoesNotApplySaysSo() {
         String out = compare("pbft rumor" + SMALL.replace("nodes=3", "nodes=4")).out;
         assertThat(out)
-                .containsPattern("peak throughput, 2 nodes \\(op/s\\) +n/a: size rejected")
+                .containsPattern("burst throughput, 2 nodes \\(op/s\\) +n/a: size rejected")
                 .containsPattern("lost acknowledged writes +n/a: needs get and put")
                 .contains("note: pbft does not run on 2 nodes", "note: rumor does not support all operations");
     }

@@ -1,9 +1,14 @@
 package dev.lockstep.runlog;
 
+import dev.lockstep.check.Undecided;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
@@ -22,6 +27,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class RunLog {
 
     private static final int MAX_LISTED = 20;
+
+    /** The only parameter of a {@link #labelled} cell. */
+    private static final String LABEL = "label";
 
     /** Identifies a run. */
     public record RunId(Cell cell, long seed) {}
@@ -52,6 +61,7 @@ public final class RunLog {
     private final Map<String, RunId> worstByName = new LinkedHashMap<>();
     private CheckSummary checks = CheckSummary.EMPTY;
     private Thresholds thresholds = Thresholds.none();
+    private Set<RunNote.Kind> intended = Set.of();
     private @Nullable Path capsules;
     private ProgressListener progress = ProgressListener.NONE;
     private long plannedRuns;
@@ -78,6 +88,16 @@ public final class RunLog {
     public RunLog evaluating(Thresholds bounds) {
         thresholds = bounds;
         return this;
+    }
+
+    /** Omits the notes on conditions that the study causes on purpose. */
+    public RunLog intending(Set<RunNote.Kind> kinds) {
+        intended = kinds;
+        return this;
+    }
+
+    public boolean isIntended(RunNote.Kind kind) {
+        return intended.contains(kind);
     }
 
     /** Saves a capsule for each failed run in a directory, which is created at the first failure. */
@@ -120,6 +140,23 @@ public final class RunLog {
         advance(result);
     }
 
+    /** Adds only the notes of a run that passed under a fault for which its protocol guarantees nothing. */
+    public synchronized void addUnchecked(Cell row, RunResult result) {
+        notes.add(key(row), row.scenario(), result);
+        advance(result);
+    }
+
+    /** Adds only the checks of a run in real time, and its first violation, if any. */
+    public synchronized void addChecks(
+            RunId run, List<CheckResult> results, List<Undecided> open, @Nullable Violation violation) {
+        checks = checks.plus(results);
+        if (violation != null) {
+            list(failed, run, new FailedRun(run.cell, run.seed, violation));
+        } else if (!open.isEmpty()) {
+            list(undecided, run, new UndecidedRun(run.cell, run.seed, open));
+        }
+    }
+
     /**
      * Returns the sink for the search in one row. A probe that the search rejected says nothing about the result, so it adds no
      * note and no undecided check. A failed check still counts.
@@ -146,7 +183,8 @@ public final class RunLog {
         return new Cell(row.index(), parameters, probe.scenario(), probe.scenarioHash());
     }
 
-    private synchronized void addRejected(Cell cell, SweepRun run, String qualifier) {
+    /** Adds a probe that a search rejected, as {@link #within} does. */
+    public synchronized void addRejected(Cell cell, SweepRun run, String qualifier) {
         if (run.result().held() && !run.result().isDecided()) {
             undecidedProbes++;
         } else {
@@ -184,9 +222,14 @@ public final class RunLog {
         progress.reached(runs, plannedRuns, events);
     }
 
+    /** Returns a cell for a study that is no grid. The label is both its name and its key. */
+    public static Cell labelled(int index, String label, Scenario scenario) {
+        return Cell.of(index, Map.of(LABEL, label), scenario);
+    }
+
     /** Returns the key of a row in {@link #notes} and in JSON, which is empty if the study has no parameters. */
     public static String key(Cell row) {
-        return row.parameters().isEmpty() ? "" : row.text();
+        return row.parameters().isEmpty() ? "" : row.parameters().getOrDefault(LABEL, row.text());
     }
 
     /** Returns the name of the row that has this {@link #key}. */
@@ -198,8 +241,7 @@ public final class RunLog {
     public String name(Cell cell) {
         return cell.parameters().entrySet().stream()
                 .filter(parameter -> !shared.entrySet().contains(parameter))
-                .map(parameter -> parameter.getKey().equals(ArmGrid.ARM)
-                                || parameter.getKey().equals(ArmGrid.VARIANT)
+                .map(parameter -> List.of(ArmGrid.ARM, ArmGrid.VARIANT, LABEL).contains(parameter.getKey())
                         ? parameter.getValue()
                         : parameter.getKey() + "=" + parameter.getValue())
                 .collect(Collectors.joining(" "));

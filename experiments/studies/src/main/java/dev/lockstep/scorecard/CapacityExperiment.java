@@ -206,6 +206,7 @@ final class CapacityExperiment {
             if (completed >= ENOUGH) {
                 return new Step(inFlight, window.perSecond(inFlight), window.millis(50), window.millis(99));
             }
+            trial.rejected.add(trial.lastRun());
             roundNanos = Math.round(roundNanos / Math.max(completed, 1.0 / SPAN));
         }
         return null;

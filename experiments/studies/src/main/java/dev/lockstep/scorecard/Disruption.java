@@ -21,7 +21,7 @@ public enum Disruption {
     /** The leader is partitioned from the other replicas and from half of the clients. The other clients reach both sides. */
     MINORITY_PARTITION("minority partition", 3),
     /** The replicas are partitioned into groups of at most half of them, each with a subset of the clients. */
-    MAJORITY_PARTITION("majority partition", 2),
+    MAJORITY_PARTITION("no majority", 2),
     /** All links drop messages. */
     PACKET_LOSS("5 % packet loss", 1),
     /** The leader forges the values in all its messages. */

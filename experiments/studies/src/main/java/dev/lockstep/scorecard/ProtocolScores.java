@@ -1,5 +1,7 @@
 package dev.lockstep.scorecard;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scorecard.CapacityExperiment.Step;
@@ -27,6 +29,7 @@ public final class ProtocolScores {
     private final Contender contender;
     private final Map<Criterion, Score> scores = new HashMap<>();
     private final SortedMap<Integer, List<Step>> steps = new TreeMap<>();
+    private final SetMultimap<Criterion, String> caveats = LinkedHashMultimap.create();
     private LatencyHistogram staleness = LatencyHistogram.empty();
 
     ProtocolScores(Contender contender) {
@@ -40,6 +43,7 @@ public final class ProtocolScores {
                 (criterion, reason) -> scores.put(criterion, score(criterion).without(reason)));
         trial.curve.forEach(step -> steps.computeIfAbsent(step.inFlight(), unseen -> new ArrayList<>())
                 .add(step));
+        caveats.putAll(trial.caveats);
         staleness = staleness.plus(trial.staleness);
     }
 
@@ -77,6 +81,11 @@ public final class ProtocolScores {
 
     public Score score(Criterion criterion) {
         return scores.getOrDefault(criterion, Score.empty(criterion));
+    }
+
+    /** Returns the notes that qualify a score. */
+    public List<String> caveats(Criterion criterion) {
+        return List.copyOf(caveats.get(criterion));
     }
 
     /** Returns the curve of latency against load, from the lowest concurrency to beyond saturation. */

@@ -6,7 +6,6 @@ import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.realtime.Threads;
-import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.CryptographyUse;
 import dev.lockstep.scenario.Instruments;
@@ -20,6 +19,7 @@ import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the JVM resources of a protocol on real threads, at the environment's load. Nothing else may run meanwhile. */
@@ -37,12 +37,12 @@ final class RealExperiment {
     /**
      * Checks one run and measures another, because checks record every event, which costs more than some protocols do.
      *
-     * @return the checks of the first run
+     * @return the first run, unless the protocol has processes
      */
-    static List<CheckResult> run(ScorecardPlan plan, Trial trial) {
+    static Optional<RealResult> run(ScorecardPlan plan, Trial trial) {
         if (trial.contender.capabilities().hasProcesses()) {
             trial.omit(CRITERIA, "n/a: use lockstep real");
-            return List.of();
+            return Optional.empty();
         }
         Duration start = plan.schedule().unit();
         ScenarioBuilder loaded = trial.scenario("real").workload(plan.load().startingAt(start));
@@ -60,7 +60,7 @@ final class RealExperiment {
             trial.omit(CRITERIA, Trial.CHECK_FAILED);
             trial.realViolation = checked.violations().get(0);
         }
-        return checked.checks();
+        return Optional.of(checked);
     }
 
     private static RealRun prepare(Scenario scenario, Trial trial, Duration measureFrom) {
@@ -95,13 +95,16 @@ final class RealExperiment {
             trial.put(Criterion.JVM_ALLOCATION, divide(replicas.allocatedBytes(), (double) operations), "not measured");
             trial.put(Criterion.JVM_HEAP, heapBytes > 0 ? heapBytes / MEBIBYTE : null, "not measured");
             if (result.cryptography() == CryptographyUse.OMITTED) {
-                trial.notes.add("the JVM metrics omit digests, MACs and signatures; real --cryptography executes them");
+                trial.caveat(
+                        CRITERIA,
+                        "the JVM metrics omit digests, MACs and signatures; real --cryptography executes them");
             }
             if (result.caveats().stream().anyMatch(note -> note.kind() == RunNote.Kind.OMITTED_WORKERS)) {
-                trial.notes.add("the JVM metrics are of one thread per replica, despite replication.workerThreads");
+                trial.caveat(
+                        CRITERIA, "the JVM metrics are of one thread per replica, despite replication.workerThreads");
             }
             if (use.contendedNanos() != null) {
-                trial.notes.add("other processes competed for the cores during the runs on real threads");
+                trial.caveat(CRITERIA, "other processes competed for the cores during the runs on real threads");
             }
         }
     }

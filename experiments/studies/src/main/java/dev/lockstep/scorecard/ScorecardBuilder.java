@@ -181,7 +181,7 @@ public final class ScorecardBuilder {
         }
         if (contenders.stream().map(Contender::capabilities).anyMatch(Capabilities::hasOpaqueMessages)) {
             notes.add(
-                    "a whole server's messages are TCP segments, its CPU time is modeled, and options.client.connections limits its peak throughput");
+                    "a whole server's messages are TCP segments, its CPU time is modeled, and options.client.connections limits its burst throughput");
         }
         return new ScorecardPlan(
                 contenders,
@@ -189,6 +189,7 @@ public final class ScorecardBuilder {
                 Schedule.of(scenarios),
                 seeds,
                 sizes,
+                ownSizes != null,
                 isReal,
                 notes.stream().distinct().toList());
     }

@@ -1,15 +1,19 @@
 package dev.lockstep.scorecard;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.lockstep.execution.CompilerDirectives;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Mix;
-import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.NoteCounts;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.runlog.RunLog.RunId;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealTimeLock;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scorecard.ScorecardResult.Failure;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
@@ -22,51 +26,49 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Runs the trials of a scorecard in parallel, and collects their values in a fixed order. */
 public final class ScorecardExecution {
 
+    /** A scorecard causes overloads and outages in order to score them, and varies the leader's region itself. */
+    private static final ImmutableSet<RunNote.Kind> INTENDED = Sets.immutableEnumSet(
+            RunNote.Kind.UNSERVED, RunNote.Kind.OPEN_OUTAGE, RunNote.Kind.OVERLOAD, RunNote.Kind.FIXED_LEADER);
+
     private final ScorecardPlan plan;
+    private final List<Cell> cells;
+    private final RunLog log;
     private final SweepSink sink;
     private final Map<Contender, ProtocolScores> columns = new LinkedHashMap<>();
-    private final Map<String, Failure> failures = new LinkedHashMap<>();
+    private final Map<String, String> failures = new LinkedHashMap<>();
     private final Set<String> notes;
-    private final NoteCounts runNotes = new NoteCounts();
-    private CheckSummary checks = CheckSummary.EMPTY;
     private long fingerprint;
-    private long events;
 
-    private ScorecardExecution(ScorecardPlan plan, SweepSink sink) {
+    /** Prepares a scorecard. The log and the sink receive each simulated run, on the thread that calls {@link #run}. */
+    public ScorecardExecution(ScorecardPlan plan, RunLog log, SweepSink sink) {
         this.plan = plan;
+        this.cells = plan.cells();
+        this.log = log.intending(INTENDED);
         this.sink = sink;
         this.notes = new LinkedHashSet<>(plan.notes());
         plan.contenders().forEach(contender -> columns.put(contender, new ProtocolScores(contender)));
     }
 
     /**
-     * Runs a scorecard.
+     * Executes all runs.
      *
-     * @param progress receives the number of finished trials
-     * @param sink receives each simulated run, on the calling thread
+     * @throws CancellationException soon after {@code isStopped} becomes true
      */
-    public static ScorecardResult run(ScorecardPlan plan, int workers, ProgressListener progress, SweepSink sink) {
-        return new ScorecardExecution(plan, sink).run(workers, progress);
-    }
-
-    private ScorecardResult run(int workers, ProgressListener progress) {
+    public ScorecardResult run(int workers, BooleanSupplier isStopped) {
         if (plan.isReal()) {
             CompilerDirectives.ofJvm().disable();
         }
-        List<Callable<Trial>> trials = trials();
-        int total = trials.size() + (plan.isReal() ? columns.size() : 0);
-        runInParallel(trials, workers, progress, total);
-        int done = trials.size();
+        runInParallel(trials(), workers, isStopped);
         for (Contender contender : plan.isReal() ? plan.contenders() : List.<Contender>of()) {
-            Trial trial = new Trial(contender, plan.seeds().at(0));
-            checks = checks.plus(RealTimeLock.exclusively(() -> {}, () -> RealExperiment.run(plan, trial)));
-            add(trial);
-            progress.reached(++done, total, events);
+            ProgressListener.cancellingWhen(isStopped).poll();
+            runOnRealThreads(new Trial(contender, plan.seeds().at(0)));
         }
         for (ProtocolScores column : columns.values()) {
             column.combine(Criterion.LOST_WRITES, plan.seeds(), Double::sum);
@@ -75,23 +77,25 @@ public final class ScorecardExecution {
         return new ScorecardResult(
                 plan,
                 List.copyOf(columns.values()),
-                checks,
                 List.copyOf(failures.values()),
                 List.copyOf(notes),
-                runNotes,
                 HexFormat.of().toHexDigits(fingerprint));
     }
 
-    private void runInParallel(List<Callable<Trial>> trials, int workers, ProgressListener progress, int total) {
+    private void runInParallel(List<Callable<Trial>> trials, int workers, BooleanSupplier isStopped) {
         OrderedExecutor<Trial> pool = new OrderedExecutor<>("scorecard-worker", workers);
         try {
             Iterator<Callable<Trial>> next = trials.iterator();
-            for (int done = 1; done <= trials.size(); done++) {
+            // a trial has at least one run, unless it does not apply
+            long runs = trials.size();
+            for (int done = 0; done < trials.size(); done++) {
                 while (next.hasNext() && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
                     pool.submit(next.next());
                 }
-                add(pool.take());
-                progress.reached(done, total, events);
+                Trial trial = pool.takeUnless(isStopped);
+                runs += trial.runs.size() - 1;
+                log.expect(runs);
+                add(trial);
             }
         } finally {
             pool.interruptAndWait();
@@ -124,34 +128,50 @@ public final class ScorecardExecution {
         }
     }
 
+    private void runOnRealThreads(Trial trial) {
+        String name = trial.contender.name() + " on real threads";
+        RunId run = new RunId(cell(trial, name), trial.seed);
+        RealTimeLock.exclusively(() -> {}, () -> RealExperiment.run(plan, trial))
+                .ifPresent(checked -> log.addChecks(run, checked.checks(), checked.undecided(), trial.realViolation));
+        if (trial.realViolation != null) {
+            addFailure(name, trial.seed, trial.realViolation);
+        }
+        add(trial);
+    }
+
     private void add(Trial trial) {
         Objects.requireNonNull(columns.get(trial.contender)).add(trial);
         notes.addAll(trial.notes);
+        notes.addAll(trial.caveats.values());
+        Cell column = column(trial);
         for (SweepRun run : trial.runs) {
             RunResult result = run.result();
+            Cell cell = cell(trial, result.scenario());
             sink.completed(run);
-            runNotes.add(trial.contender.name(), trial.contender.scenario(), result);
-            events += result.events();
             fingerprint = Mix.mix(fingerprint, ContentHash.hash(result.fingerprint()));
-            if (trial.isChecked || !result.held()) {
-                checks = checks.plus(result.checks());
+            if (trial.rejected.contains(run)) {
+                log.addRejected(cell, run, "");
+            } else if (trial.isChecked || !result.held()) {
+                log.add(column, cell, result, run.capsule(), "");
+            } else {
+                log.addUnchecked(column, result);
             }
             if (run.capsule() != null) {
-                failures.putIfAbsent(
-                        result.scenario(),
-                        new Failure(
-                                trial.contender.scenario().protocol(),
-                                result.scenario(),
-                                trial.seed,
-                                run.capsule().violation(),
-                                run.capsule()));
+                addFailure(result.scenario(), trial.seed, run.capsule().violation());
             }
         }
-        if (trial.realViolation != null) {
-            String name = trial.contender.name() + " on real threads";
-            failures.put(
-                    name,
-                    new Failure(trial.contender.scenario().protocol(), name, trial.seed, trial.realViolation, null));
-        }
+    }
+
+    private void addFailure(String experiment, long seed, Violation violation) {
+        failures.putIfAbsent(experiment, experiment + ", seed " + seed + ": " + violation.text());
+    }
+
+    private Cell column(Trial trial) {
+        return cells.get(plan.contenders().indexOf(trial.contender));
+    }
+
+    /** Has the scenario of the column, so that the notes are on what the user chose. */
+    private Cell cell(Trial trial, String experiment) {
+        return RunLog.labelled(column(trial).index(), experiment, trial.contender.scenario());
     }
 }

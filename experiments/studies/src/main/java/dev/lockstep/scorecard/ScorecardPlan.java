@@ -1,14 +1,17 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Rate;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The protocols that a scorecard compares, and the conditions of the comparison.
@@ -16,6 +19,7 @@ import java.util.List;
  * @param contenders the columns, which differ only in protocol, options and possibly the number of nodes
  * @param load the workload of the fault-free run; other runs use its operation mix
  * @param sizes the cluster sizes at which scaling is measured, in ascending order
+ * @param hasOwnSizes whether the user chose the sizes
  * @param isReal whether each protocol also runs on real threads
  * @param notes the parts of the environment that are ignored or adapted
  */
@@ -25,6 +29,7 @@ public record ScorecardPlan(
         Schedule schedule,
         Seeds seeds,
         List<Integer> sizes,
+        boolean hasOwnSizes,
         boolean isReal,
         List<String> notes) {
 
@@ -44,6 +49,16 @@ public record ScorecardPlan(
         return cluster.nodes() > LARGEST_SMALL_CLUSTER
                 || contenders.stream()
                         .anyMatch(contender -> contender.scenario().nodes() > LARGEST_SMALL_CLUSTER);
+    }
+
+    /** Returns the cell by which a {@link RunLog} names each column. */
+    public List<Cell> cells() {
+        return IntStream.range(0, contenders.size())
+                .mapToObj(column -> RunLog.labelled(
+                        column,
+                        contenders.get(column).name(),
+                        contenders.get(column).scenario()))
+                .toList();
     }
 
     /** Returns the offered load without faults, in operations per second. */

@@ -70,8 +70,10 @@ final class SteadyExperiment {
         trial.staleness = staleReads.staleness();
         if (OfferedLoad.exceedsThroughput(scenario, result)
                 || metrics.getOrDefault("succeededShare", 1).doubleValue() < SUSTAINED) {
-            trial.notes.add(trial.contender.name()
-                    + " does not sustain the offered load, so its latency depends on the length of the run");
+            trial.caveat(
+                    List.of(Criterion.LATENCY_P50, Criterion.LATENCY_P99),
+                    trial.contender.name()
+                            + " does not sustain the offered load, so its latency depends on the length of the run");
         }
     }
 

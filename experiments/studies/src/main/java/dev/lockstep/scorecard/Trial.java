@@ -1,5 +1,8 @@
 package dev.lockstep.scorecard;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.scenario.ProgressListener;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +35,20 @@ final class Trial {
     final Contender contender;
     final long seed;
     final List<SweepRun> runs = new ArrayList<>();
+
+    /** The runs that a search has discarded, and that yield no value. */
+    final Set<SweepRun> rejected = Sets.newIdentityHashSet();
+
     final Map<Criterion, Measured> values = new LinkedHashMap<>();
     /** The reason for each criterion that has no value. */
     final Map<Criterion, String> absent = new LinkedHashMap<>();
 
     final List<CapacityExperiment.Step> curve = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
+
+    /** The notes that qualify a value. */
+    final SetMultimap<Criterion, String> caveats = LinkedHashMultimap.create();
+
     LatencyHistogram staleness = LatencyHistogram.empty();
     /** Whether the runs count towards the verdict. They do not if the protocol guarantees nothing under their fault. */
     boolean isChecked = true;
@@ -74,7 +86,7 @@ final class Trial {
             part.absent.forEach((criterion, reason) ->
                     absent.merge(criterion, reason, (first, later) -> later.equals(CHECK_FAILED) ? later : first));
             runs.addAll(part.runs);
-            notes.addAll(part.notes);
+            caveats.putAll(part.caveats);
             staleness = staleness.plus(part.staleness);
         }
         values.keySet().removeAll(absent.keySet());
@@ -122,6 +134,10 @@ final class Trial {
     /** Records that the value of a criterion, if it has one, varies over the seeds as a metric of a run does. */
     void observe(Criterion criterion, SweepRun run, String metric) {
         values.computeIfPresent(criterion, (same, value) -> value.withRisksOf(run, metric));
+    }
+
+    void caveat(List<Criterion> criteria, String note) {
+        criteria.forEach(criterion -> caveats.put(criterion, note));
     }
 
     void omit(List<Criterion> criteria, String reason) {

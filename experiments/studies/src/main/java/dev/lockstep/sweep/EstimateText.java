@@ -44,6 +44,12 @@ public final class EstimateText {
         return numbers(estimate, scale, "+", unit) + estimate.intervalMark();
     }
 
+    /** Like {@link #of(Estimate, double)}, but prints only the rounded mean and its marks. */
+    public static String meanOnly(Estimate estimate, double scale) {
+        int place = place(estimate, scale, scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0));
+        return estimate.meanText(value -> trimmed(scale * value, place)) + (isUnreliable(estimate) ? UNRELIABLE : "");
+    }
+
     /** Formats a value that has no interval. */
     public static String of(double value) {
         return of(new Estimate(1, value, null, null));
@@ -54,6 +60,11 @@ public final class EstimateText {
         Stream<String> interval = shown.stream()
                 .filter(estimate -> estimate.halfWidth() != null)
                 .map(estimate -> "values are means over the seeds; ± or a range is the 95 % confidence interval");
+        return Stream.concat(interval.distinct(), marks(shown).stream()).toList();
+    }
+
+    /** Explains only the marks. */
+    public static List<String> marks(List<Estimate> shown) {
         Stream<String> bounds = shown.stream()
                 .filter(Estimate::isLowerBound)
                 .map(estimate -> "above: a lower bound, because a run ended before the wait that the metric measures");
@@ -62,7 +73,7 @@ public final class EstimateText {
                 .map(estimate -> Objects.requireNonNull(estimate.unreliable()))
                 .sorted()
                 .map(reason -> UNRELIABLE + " unreliable interval: " + reason.explanation());
-        return Stream.of(interval, bounds, risks).flatMap(Stream::distinct).toList();
+        return Stream.concat(bounds, risks).distinct().toList();
     }
 
     private static String numbers(Estimate estimate, double scale, String plus, String unit) {

@@ -1,0 +1,172 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.scorecard.Contender;
+import dev.lockstep.scorecard.Criterion;
+import dev.lockstep.scorecard.Disruption;
+import dev.lockstep.scorecard.ProtocolScores;
+import dev.lockstep.scorecard.Score;
+import dev.lockstep.scorecard.ScorecardResult;
+import dev.lockstep.scorecard.ScorecardResult.Section;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of a scorecard's summary: the rows that decide most comparisons, with their caveats as numbered footnotes. */
+final class ScorecardTable {
+
+    private final ScorecardResult result;
+    private final TextTable table = new TextTable().text("");
+    private final List<String> footnotes = new ArrayList<>();
+    private final List<Score> shown = new ArrayList<>();
+
+    ScorecardTable(ScorecardResult result) {
+        this.result = result;
+        result.columns().forEach(column -> table.figures(column.name()));
+        if (result.columns().stream().map(ScorecardTable::nodes).distinct().count() > 1) {
+            row("nodes", ScorecardTable::nodes);
+        }
+        Stream.of(Criterion.LATENCY_P50, Criterion.LATENCY_P99).forEach(row -> mean(row.title(), row, withoutFsyncs()));
+        mean(Criterion.THROUGHPUT.title(), Criterion.THROUGHPUT, defaultCosts());
+        mean(Criterion.MESSAGES.title(), Criterion.MESSAGES, List.of());
+        mean("recovery from a leader crash (s)", Criterion.RECOVERY.under(Disruption.LEADER_CRASH), ofCrash());
+        row("serves without a majority", ScorecardTable::servesWithoutMajority);
+        row("rejects forged values", ScorecardTable::rejectsForgery);
+        mean(Criterion.STALE_READS.title(), Criterion.STALE_READS, List.of());
+        row("loses acknowledged writes", column -> occurs(column.score(Criterion.LOST_WRITES), "yes", "no"));
+        addRequestedRows();
+    }
+
+    /** Adds the table and its footnotes, and those of the notes that are no footnote. */
+    void addTo(Summary summary, List<String> notes) {
+        List<String> lines = new ArrayList<>();
+        footnotes.forEach(text -> lines.add(mark(text) + " " + text));
+        if (shown.stream().anyMatch(ScoreText::isAtLeast)) {
+            lines.add(">=: the clients reached their limit of concurrency, so the burst throughput may be higher");
+        }
+        lines.addAll(EstimateText.marks(
+                shown.stream().map(Score::estimate).filter(Objects::nonNull).toList()));
+        summary.answer(table)
+                .answer(lines)
+                .notes(notes.stream()
+                        .filter(note -> !footnotes.contains(note))
+                        .map(note -> NoteText.PREFIX + note)
+                        .toList());
+    }
+
+    /** Adds the scaling to the largest size and the cost on real threads, if the user asked for them. */
+    private void addRequestedRows() {
+        int largest = Collections.max(result.plan().sizes());
+        if (result.plan().hasOwnSizes()) {
+            Criterion latency = Criterion.LATENCY_P50.at(largest);
+            Criterion throughput = Criterion.THROUGHPUT.at(largest);
+            mean(latency.title(), latency, withoutFsyncs());
+            mean(throughput.title(), throughput, defaultCosts());
+        }
+        result.criteria(Section.REAL_THREADS).forEach(row -> mean(row.title(), row, List.of()));
+    }
+
+    private void mean(String label, Criterion criterion, List<String> caveats) {
+        List<String> all = new ArrayList<>(caveats);
+        for (ProtocolScores column : result.columns()) {
+            shown.add(column.score(criterion));
+            all.addAll(column.caveats(criterion));
+        }
+        all.stream().filter(text -> !footnotes.contains(text)).forEach(footnotes::add);
+        row(
+                label + all.stream().distinct().map(text -> " " + mark(text)).collect(Collectors.joining()),
+                column -> ScoreText.meanOnly(column.score(criterion)));
+    }
+
+    private String mark(String footnote) {
+        return "[" + (footnotes.indexOf(footnote) + 1) + "]";
+    }
+
+    private void row(String label, Function<ProtocolScores, String> cell) {
+        table.row(Stream.concat(Stream.of(label), result.columns().stream().map(cell))
+                .toArray(String[]::new));
+    }
+
+    private static String nodes(ProtocolScores column) {
+        return String.valueOf(column.contender().scenario().nodes());
+    }
+
+    private static String servesWithoutMajority(ProtocolScores column) {
+        Score served = column.score(Criterion.SERVED.under(Disruption.MAJORITY_PARTITION));
+        boolean servesAll =
+                served.isComplete() && served.values().values().stream().allMatch(share -> share == 1);
+        return occurs(served, servesAll ? "yes" : ScoreText.meanOnly(served, " % served"), "no");
+    }
+
+    /** A protocol that does not tolerate Byzantine nodes may merely have been spared. */
+    private static String rejectsForgery(ProtocolScores column) {
+        return occurs(
+                column.score(Criterion.FORGED_READS.under(Disruption.BYZANTINE_LEADER)),
+                "no",
+                column.contender().toleratedByzantine() > 0 ? "yes" : "none was read");
+    }
+
+    /** One seed shows that something occurs, but only all seeds together that it does not. */
+    private static String occurs(Score score, String ifSo, String ifNot) {
+        if (score.estimate() != null && score.values().values().stream().anyMatch(value -> value > 0)) {
+            return ifSo;
+        }
+        return score.isComplete() && !score.isLowerBound() ? ifNot : ScoreText.meanOnly(score);
+    }
+
+    private List<String> defaultCosts() {
+        return DefaultCostsNote.of(result.plan().contenders().stream().map(Contender::scenario));
+    }
+
+    /** Names the protocols that never wait for a disk, if others do. */
+    private List<String> withoutFsyncs() {
+        Function<ProtocolScores, Optional<Double>> fsyncs = column ->
+                Optional.ofNullable(column.score(Criterion.FSYNCS).estimate()).map(Estimate::mean);
+        String without = names(column -> fsyncs.apply(column).orElse(1.0) == 0);
+        String with = names(column -> fsyncs.apply(column).orElse(0.0) > 0);
+        return without.isEmpty() || with.isEmpty()
+                ? List.of()
+                : List.of("no fsyncs, so no wait for a disk, in " + without);
+    }
+
+    private List<String> ofCrash() {
+        List<String> parts =
+                new ArrayList<>(List.of("at " + EstimateText.of(result.plan().faultRate()) + " op/s"));
+        if (result.columns().stream().map(ScorecardTable::timeouts).distinct().count() > 1) {
+            parts.add(result.columns().stream()
+                    .map(column -> column.name() + " " + timeouts(column))
+                    .collect(Collectors.joining(", ", "timeouts differ: ", "")));
+        }
+        String leaderless = names(column -> column.contender().leaderRole() == null);
+        if (!leaderless.isEmpty()) {
+            parts.add("no leader in " + leaderless);
+        }
+        return List.of(String.join("; ", parts));
+    }
+
+    private static String timeouts(ProtocolScores column) {
+        List<Duration> declared = column.contender().scenario().deployment().timeouts();
+        return declared.isEmpty()
+                ? "none declared"
+                : Stream.of(Collections.min(declared), Collections.max(declared))
+                        .distinct()
+                        .map(DurationText::format)
+                        .collect(Collectors.joining(" to "));
+    }
+
+    private String names(Predicate<ProtocolScores> condition) {
+        return result.columns().stream()
+                .filter(condition)
+                .map(ProtocolScores::name)
+                .collect(Collectors.joining(", "));
+    }
+}
