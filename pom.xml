@@ -159,7 +159,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <progressbar.version>0.10.2</progressbar.version>
     <rapaio-jupyter-kernel.version>3.0.1</rapaio-jupyter-kernel.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>

@@ -8,6 +8,7 @@ import dev.lockstep.report.SweepLines;
 import dev.lockstep.runner.EntryPoint;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.runner.StudyTask;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.DirectoryLock;
@@ -23,16 +24,18 @@ public final class CommandEntryPoint implements EntryPoint {
 
     private final CommandSession session;
     private Recorder recorder = Recorder.none();
-    private volatile ProgressDisplay progress;
+    private final ConsoleProgress progress;
 
-    private CommandEntryPoint(CommandSession session) {
+    private CommandEntryPoint(CommandSession session, ConsoleProgress progress) {
         this.session = session;
-        this.progress = ProgressDisplay.ofSweep(session);
+        this.progress = progress;
     }
 
     /** Runs a study, prints its outcome and writes its reports. {@link ExitCode#of} gives the exit code. */
     public static Outcome run(StudyTask task, CommandSession session) {
-        return StudyRunner.run(task, new CommandEntryPoint(session));
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
+            return StudyRunner.run(task, new CommandEntryPoint(session, progress));
+        }
     }
 
     @Override
@@ -42,12 +45,7 @@ public final class CommandEntryPoint implements EntryPoint {
         if (session.isJson()) {
             SweepLines.notes(plan.rows().stream().map(Cell::scenario).toList()).forEach(this::status);
         }
-        ProgressDisplay ofRuns = progress;
-        return (runs, planned, events) -> {
-            if (progress == ofRuns) {
-                ofRuns.reached(runs, Math.max(runs, planned), events);
-            }
-        };
+        return progress;
     }
 
     @Override
@@ -87,8 +85,10 @@ public final class CommandEntryPoint implements EntryPoint {
 
     @Override
     public void status(String line) {
-        session.messages().println(line);
-        session.messages().flush();
+        progress.printAbove(() -> {
+            session.messages().println(line);
+            session.messages().flush();
+        });
     }
 
     @Override
@@ -99,12 +99,5 @@ public final class CommandEntryPoint implements EntryPoint {
     @Override
     public <T> T expendable(Supplier<T> work) {
         return session.expendable(work);
-    }
-
-    @Override
-    public ProgressListener follow(Scenario scenario) {
-        progress.close();
-        progress = ProgressDisplay.ofRun(session, scenario.name());
-        return progress;
     }
 }

@@ -16,6 +16,7 @@ import dev.lockstep.report.Origin;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
 import dev.lockstep.report.SweepLines;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.store.DirectoryLock;
@@ -163,7 +164,7 @@ public final class CommandSession {
         }
     }
 
-    /** Returns whether text is going to a terminal, which enables progress bars, prompts and summaries. */
+    /** Returns whether text is going to a terminal, which enables a redrawn progress line, prompts and summaries. */
     public boolean isInteractive() {
         return terminal.isInteractive() && !isJson();
     }
@@ -174,6 +175,21 @@ public final class CommandSession {
             out().println(line);
             out().flush();
         }
+    }
+
+    /**
+     * Starts the progress line of some work, which the caller closes. Without a terminal, its lines go to the standard error of
+     * the process, so that the streams that a program passes to a command do not depend on the speed of the machine.
+     */
+    public ConsoleProgress progress(ConsoleProgress.Unit unit) {
+        return progress(command.name(), unit);
+    }
+
+    /** Like {@link #progress(ConsoleProgress.Unit)}, for a step that the name of the command does not describe. */
+    public ConsoleProgress progress(String task, ConsoleProgress.Unit unit) {
+        return new ConsoleProgress(task, unit, isInteractive() ? err() : System.err, isInteractive())
+                .polling(this::requireNotAbandoned)
+                .ticking();
     }
 
     /** Reports a problem that does not stop the command. */
@@ -476,7 +492,7 @@ public final class CommandSession {
 
     /** Reports that the command was interrupted. */
     public void reportUnfinished() {
-        // on a terminal, start below the progress bar
+        // on a terminal, start below the progress line
         err().println((isInteractive() ? "\n" : "") + "interrupted: the command did not finish");
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.story.Recording;
@@ -67,7 +68,7 @@ public final class PictureOption {
             return;
         }
         Recording recording;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session, "drawing")) {
+        try (ConsoleProgress progress = session.progress("drawing", ConsoleProgress.Unit.VIRTUAL_TIME)) {
             recording = Recording.of(scenario, seed, violation, events, progress);
         }
         write(recording, session.messages());

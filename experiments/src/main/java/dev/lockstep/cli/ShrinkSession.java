@@ -6,6 +6,7 @@ import com.google.common.math.IntMath;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -91,8 +92,9 @@ public final class ShrinkSession {
     }
 
     private Shrunk shrunk(Shrinker shrinker, Capsule capsule) {
-        try (ProgressDisplay progress = ProgressDisplay.ofShrinking(session)) {
-            return shrinker.shrink(capsule, (runs, steps) -> progress.reached(runs, limits.mostRuns(), steps));
+        try (ConsoleProgress progress = session.progress("shrinking", ConsoleProgress.Unit.RUNS)) {
+            return shrinker.shrink(
+                    capsule, (runs, steps) -> progress.reached(runs, 0, "faults and actions left: " + steps));
         }
     }
 

@@ -221,7 +221,7 @@ class TerminalOutputTest {
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         String[] args = Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(more))
                 .toArray(String[]::new);
-        // a slow machine would add a progress bar to standard error
+        // a slow machine would add a progress line to standard error
         int actual =
                 Lockstep.execute(args, new Terminal(out, exitCode == ExitCode.BAD_INPUT ? out : NOWHERE, isTerminal));
         String output = bytes.toString(StandardCharsets.UTF_8);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The methods that configure an exploration change it and return it. The failure that it finds depends neither on
- * the number of jobs nor on the speed of the machine. It prints its progress to standard error every ten seconds.
+ * the number of jobs nor on the speed of the machine. It prints its progress to standard error.
  */
 public final class Exploration {
 

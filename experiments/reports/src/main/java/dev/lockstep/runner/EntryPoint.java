@@ -44,9 +44,4 @@ public interface EntryPoint {
     default <T> T expendable(Supplier<T> work) {
         return work.get();
     }
-
-    /** Returns the listener for the virtual time of a long run that executes alone. */
-    default ProgressListener follow(Scenario scenario) {
-        return ProgressListener.NONE;
-    }
 }

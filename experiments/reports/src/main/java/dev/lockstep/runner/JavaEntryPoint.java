@@ -22,15 +22,18 @@ import java.util.function.Supplier;
 public final class JavaEntryPoint implements EntryPoint {
 
     private final String kind;
+    private ConsoleProgress progress;
 
     /** Creates the entry point for a kind of study, such as {@code capacity}. */
     public JavaEntryPoint(String kind) {
         this.kind = kind;
+        this.progress = new ConsoleProgress(kind);
     }
 
     @Override
     public ProgressListener begin(StudyTask.Plan plan) {
-        return new ConsoleProgress(kind + " " + plan.name());
+        progress = new ConsoleProgress(kind + " " + plan.name());
+        return progress;
     }
 
     /** The work has its own thread, because an interrupt would close the files that it is writing. */
@@ -39,7 +42,7 @@ public final class JavaEntryPoint implements EntryPoint {
         OrderedExecutor<Outcome> thread = new OrderedExecutor<>(kind, 1);
         try {
             thread.submit(work::get);
-            return thread.take();
+            return progress.during(thread::take);
         } finally {
             stop.run();
             thread.closeAndWait();

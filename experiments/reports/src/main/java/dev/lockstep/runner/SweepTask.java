@@ -70,8 +70,8 @@ public final class SweepTask implements StudyTask {
 
     @Override
     public Outcome run(RunLog log, EntryPoint entry) {
-        log.evaluating(thresholds).expect(plan.runs() + fits.runs());
-        execution.preparing(thresholds::prepare);
+        log.evaluating(thresholds).expect(plan.choice().until() == null ? plan.runs() + fits.runs() : 0);
+        execution.preparing(thresholds::prepare).following(log.polling());
         if (directory != null) {
             log.savingTo(SweepFolder.capsules(directory));
         }
@@ -127,7 +127,7 @@ public final class SweepTask implements StudyTask {
     }
 
     private SweepResult execute(SweepSink sink, EntryPoint entry) {
-        Supplier<SweepResult> runs = () -> execution.run(sink, cell -> entry.follow(cell.scenario()));
+        Supplier<SweepResult> runs = () -> execution.run(sink);
         return execution.isSimulatedLocally() ? entry.expendable(runs) : runs.get();
     }
 

@@ -1,75 +1,263 @@
 package dev.lockstep.scenario;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import static dev.lockstep.node.TimeUnits.ONE_MILLI_NANOS;
+import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
+
+import com.google.common.base.Ascii;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Reports the progress of long work in whole lines, because the consoles of IDEs and Surefire cannot redraw a bar. */
+/**
+ * The progress line of all long work. A terminal redraws it every second. Other streams, such as the consoles of IDEs and
+ * Surefire, get whole lines at growing intervals. Thread-safe.
+ *
+ * <p>The remaining time is shown only once a tenth of the work is done and the projected total time has stayed within 20 % for
+ * the second half of the time so far.
+ */
 @Internal
-public final class ConsoleProgress implements ProgressListener {
+public final class ConsoleProgress implements ProgressListener, AutoCloseable {
 
-    private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+    /** What the positions that are reported count. */
+    public enum Unit {
+        RUNS,
+        /** Nanoseconds of a simulation. */
+        VIRTUAL_TIME,
+        /** Nanoseconds of wall-clock time. */
+        TIME
+    }
+
+    private static final long MIN_INTERVAL_NANOS = 10 * ONE_SECOND_NANOS;
+
+    /** Below the time after which CI services cancel a silent job. */
+    private static final long MAX_INTERVAL_NANOS = 60 * ONE_SECOND_NANOS;
+
+    private static final double TOLERANCE = 0.2;
+    private static final String ERASE_LINE = "\r\033[K";
+
+    /** A line that wraps cannot be erased. */
+    private static final int TERMINAL_WIDTH = 79;
 
     private final String task;
-    private final Consumer<String> lines;
+    private final Unit unit;
+    private final PrintStream out;
+    private final boolean isTerminal;
     private final LongSupplier clockNanos;
     private final long startNanos;
-    private long printedNanos;
-    private String state = "still running";
+    private Runnable onPoll = () -> {};
+    private @Nullable Thread ticker;
 
-    /** Reports to standard error. */
+    /** Negative until a position is reported. */
+    private long done = -1;
+
+    private long total;
+    private String detail = "";
+
+    /** The position in a run that is in progress, if runs are counted. */
+    private long runNanos;
+
+    private long runEndNanos;
+
+    // times since the start
+    private long dueNanos;
+    private double projectedNanos;
+    private long projectedSinceNanos;
+
+    private boolean isDrawn;
+
+    /** Reports the number of runs in whole lines on standard error. */
     public ConsoleProgress(String task) {
-        this(task, line -> System.err.println(line), System::nanoTime);
+        this(task, Unit.RUNS, System.err, false);
     }
 
-    ConsoleProgress(String task, Consumer<String> lines, LongSupplier clockNanos) {
+    public ConsoleProgress(String task, Unit unit, PrintStream out, boolean isTerminal) {
+        this(task, unit, out, isTerminal, System::nanoTime);
+    }
+
+    ConsoleProgress(String task, Unit unit, PrintStream out, boolean isTerminal, LongSupplier clockNanos) {
         this.task = task;
-        this.lines = lines;
+        this.unit = unit;
+        this.out = out;
+        this.isTerminal = isTerminal;
         this.clockNanos = clockNanos;
         this.startNanos = clockNanos.getAsLong();
-        this.printedNanos = startNanos;
+        this.dueNanos = isTerminal ? ONE_SECOND_NANOS : MIN_INTERVAL_NANOS;
     }
 
-    @Override
-    public void reached(long runs, long allRuns, long events) {
-        update(NumberFormats.countedOf(runs, allRuns, "run"));
+    /** Runs an action whenever the work polls. It may cancel the work. */
+    public ConsoleProgress polling(Runnable action) {
+        onPoll = action;
+        return this;
     }
 
-    /** Executes work on this thread while another one polls, so that lines also appear during a single long run. */
-    public <T> T during(Supplier<T> work) {
-        ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
-                .setNameFormat("console-progress")
-                .setDaemon(true)
-                .build());
+    /** Keeps the line current from another thread until {@link #close}, so that it also appears while the work reports nothing. */
+    public synchronized ConsoleProgress ticking() {
+        Thread thread = new Thread(this::tickUntilClosed, "console-progress");
+        thread.setDaemon(true);
+        ticker = thread;
+        thread.start();
+        return this;
+    }
+
+    private synchronized void tickUntilClosed() {
         try {
-            Future<?> unused = poller.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
-            return work.get();
-        } finally {
-            poller.shutdownNow();
+            while (Thread.currentThread().equals(ticker)) {
+                tick();
+                wait(ONE_SECOND_NANOS / ONE_MILLI_NANOS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /** Sets what the next line says. */
-    public synchronized void update(String text) {
-        state = text;
+    /** Executes work on this thread while the line is {@linkplain #ticking kept current}. */
+    public <T> T during(Supplier<T> work) {
+        try (ConsoleProgress unused = ticking()) {
+            return work.get();
+        }
+    }
+
+    /** Reports a position. The total is 0 if it is not known. */
+    @Override
+    public synchronized void reached(long position, long end, long events) {
+        reached(position, end, "");
+    }
+
+    /** Reports a position, and a text to show after it. */
+    public synchronized void reached(long position, long end, String text) {
+        done = position;
+        total = end;
+        detail = text;
+        runEndNanos = 0;
+        tick();
+    }
+
+    /** Shows a text instead of a position. */
+    public void update(String text) {
+        reached(-1, 0, text);
+    }
+
+    @Override
+    public void pollAt(long nowNanos, long endNanos, long events) {
+        synchronized (this) {
+            if (unit == Unit.RUNS) {
+                runNanos = nowNanos;
+                runEndNanos = endNanos;
+            } else {
+                done = nowNanos;
+                total = endNanos;
+            }
+        }
         poll();
     }
 
     @Override
-    public synchronized void poll() {
-        long nowNanos = clockNanos.getAsLong();
-        if (nowNanos - printedNanos >= INTERVAL_NANOS) {
-            printedNanos = nowNanos;
-            lines.accept("lockstep: " + task + ", after "
-                    + Duration.ofNanos(nowNanos - startNanos).toSeconds() + " s: " + state);
+    public void poll() {
+        onPoll.run();
+        tick();
+    }
+
+    /** Prints other output where a terminal shows the line. The line is later drawn again below it. */
+    public synchronized void printAbove(Runnable print) {
+        erase();
+        print.run();
+    }
+
+    /** Stops ticking, and erases the line from a terminal. */
+    @Override
+    public synchronized void close() {
+        ticker = null;
+        notifyAll();
+        erase();
+    }
+
+    private void erase() {
+        if (isDrawn) {
+            isDrawn = false;
+            out.print(ERASE_LINE);
+            out.flush();
         }
+    }
+
+    private synchronized void tick() {
+        long elapsedNanos = clockNanos.getAsLong() - startNanos;
+        double projection = elapsedNanos / fraction();
+        if (!Double.isFinite(projection) || Math.abs(projection - projectedNanos) > TOLERANCE * projectedNanos) {
+            projectedNanos = Double.isFinite(projection) ? projection : 0;
+            projectedSinceNanos = elapsedNanos;
+        }
+        if (elapsedNanos < dueNanos || (done < 0 && detail.isEmpty() && runEndNanos == 0)) {
+            return;
+        }
+        String line =
+                String.format(Locale.ROOT, "after %,d s: %s", elapsedNanos / ONE_SECOND_NANOS, state(elapsedNanos));
+        if (isTerminal) {
+            dueNanos = elapsedNanos + ONE_SECOND_NANOS;
+            isDrawn = true;
+            out.print(ERASE_LINE + Ascii.truncate(task + ", " + line, TERMINAL_WIDTH, "..."));
+        } else {
+            dueNanos = elapsedNanos + Math.min(MAX_INTERVAL_NANOS, Math.max(MIN_INTERVAL_NANOS, elapsedNanos / 4));
+            out.println("lockstep: " + task + ", " + line);
+        }
+        out.flush();
+    }
+
+    /** Returns the fraction of the work that is done, or 0 if that is not known. */
+    private double fraction() {
+        if (total == 1 && done == 0 && runEndNanos > 0) {
+            return (double) runNanos / runEndNanos;
+        }
+        return done > 0 && done <= total ? (double) done / total : 0;
+    }
+
+    private String state(long elapsedNanos) {
+        List<String> parts = new ArrayList<>();
+        if (done >= 0) {
+            parts.add(position());
+        }
+        double fraction = fraction();
+        if (fraction >= 0.1 && fraction < 1 && projectedSinceNanos <= elapsedNanos / 2) {
+            parts.add("about " + rounded(Math.max(ONE_SECOND_NANOS, elapsedNanos / fraction - elapsedNanos)) + " left");
+        }
+        if (runEndNanos > 0) {
+            parts.add("a run is at " + seconds(runNanos, runEndNanos));
+        }
+        if (!detail.isEmpty()) {
+            parts.add(detail);
+        }
+        return String.join(", ", parts);
+    }
+
+    private String position() {
+        return switch (unit) {
+            case RUNS ->
+                total > 0 && done <= total
+                        ? NumberFormats.countedOf(done, total, "run")
+                        : NumberFormats.counted(done, "run");
+            case VIRTUAL_TIME -> seconds(done, total) + " of virtual time";
+            case TIME -> seconds(done, total);
+        };
+    }
+
+    private static String seconds(double nanos, double endNanos) {
+        int decimals = endNanos < ONE_SECOND_NANOS ? 3 : endNanos < 100 * ONE_SECOND_NANOS ? 1 : 0;
+        String number = "%,." + decimals + "f";
+        return String.format(
+                Locale.ROOT, number + " of " + number + " s", nanos / ONE_SECOND_NANOS, endNanos / ONE_SECOND_NANOS);
+    }
+
+    /** Returns a duration in the smallest unit that needs at most two digits, such as {@code 12 min}. */
+    private static String rounded(double nanos) {
+        double seconds = nanos / ONE_SECOND_NANOS;
+        if (seconds < 100) {
+            return Math.round(seconds) + " s";
+        }
+        return seconds < 100 * 60 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3_600) + " h";
     }
 }

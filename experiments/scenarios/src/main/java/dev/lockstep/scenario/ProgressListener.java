@@ -49,6 +49,22 @@ public interface ProgressListener {
         };
     }
 
+    /** Returns a listener that passes the position of every report and poll to {@link #reached} of another. */
+    @Internal
+    static ProgressListener atEveryPosition(ProgressListener listener) {
+        return new ProgressListener() {
+            @Override
+            public void reached(long nowNanos, long endNanos, long events) {
+                listener.reached(nowNanos, endNanos, events);
+            }
+
+            @Override
+            public void pollAt(long nowNanos, long endNanos, long events) {
+                listener.reached(nowNanos, endNanos, events);
+            }
+        };
+    }
+
     /** Returns a listener that ends the run with a {@link CancellationException} once the condition holds. */
     @Internal
     static ProgressListener cancellingWhen(BooleanSupplier condition) {

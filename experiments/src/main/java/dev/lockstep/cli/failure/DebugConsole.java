@@ -1,7 +1,6 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
@@ -9,6 +8,7 @@ import dev.lockstep.debug.Debugger;
 import dev.lockstep.debug.LastWrite;
 import dev.lockstep.debug.RunState;
 import dev.lockstep.debug.Step;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.FieldTree;
 import dev.lockstep.story.Futures;
@@ -333,7 +333,7 @@ final class DebugConsole {
             throw new InvalidInputException("without=" + Suggestions.unknown(what, List.of("fault", "event")));
         }
         Futures futures;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             futures = what.equals("fault")
                     ? debugger.withoutFault((int) Math.min(Integer.MAX_VALUE, number), progress)
                     : debugger.withoutEvent(number, progress);

@@ -3,7 +3,6 @@ package dev.lockstep.cli.failure;
 import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.PluginClassLoader;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
@@ -20,6 +19,7 @@ import dev.lockstep.doctor.LoadedClasses;
 import dev.lockstep.probe.CallLocation;
 import dev.lockstep.probe.CallScanner;
 import dev.lockstep.probe.Probes;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -157,7 +157,7 @@ public final class DoctorCommand extends Subcommand {
                 DoctorProcess.class.getName(),
                 childArguments(changed),
                 loaded);
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             return new DeterminismCheck(sides, changed.duration().toNanos()).examine(progress);
         } finally {
             sides.forEach(ComparedRun::close);

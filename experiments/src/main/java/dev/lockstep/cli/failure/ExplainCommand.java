@@ -5,10 +5,10 @@ import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
 import java.io.PrintStream;
@@ -76,7 +76,7 @@ public final class ExplainCommand extends Subcommand {
         capsule.requireCompatibleJdk();
         PrintStream out = session.out();
         Recording recording;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             recording = Recording.of(
                     capsule.resolvedScenario(),
                     capsule.seed(),

@@ -4,7 +4,6 @@ import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Finding;
@@ -17,6 +16,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Sequel;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -44,8 +44,7 @@ final class ExplorationSession implements HuntListener {
     private final HuntPlan plan;
     private final ExplorationStore store;
     private final PrintStream messages;
-    private final ProgressDisplay progress;
-    private final @Nullable ProgressLog log;
+    private final ConsoleProgress progress;
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
@@ -57,13 +56,12 @@ final class ExplorationSession implements HuntListener {
             ExplorationStore store,
             @Nullable RunPlace place,
             CommandSession session,
-            ProgressDisplay progress,
+            ConsoleProgress progress,
             boolean stopsAtFailure) {
         this.stopsAtFailure = stopsAtFailure;
         this.plan = plan;
         this.store = store;
         this.messages = session.messages();
-        this.log = session.isInteractive() ? null : new ProgressLog(session.err());
         this.progress = progress;
         this.corpus = store.openCorpus();
         this.explorer = Hunter.of(plan, store.before(), corpus, place, this);
@@ -81,7 +79,8 @@ final class ExplorationSession implements HuntListener {
         reportResumedProgress(store.before().hunt());
         reportUnmatchedFaults();
         reportCorpus();
-        Hunt hunt = log == null ? explorer.run() : log.during(explorer::run);
+        progress.update("starting");
+        Hunt hunt = explorer.run();
         progress.close();
         if (!hunt.findings().isEmpty()) {
             messages.println("search ended: " + HuntReport.summaryOf(hunt));
@@ -154,19 +153,17 @@ final class ExplorationSession implements HuntListener {
     public void ran(Hunt soFar) {
         String message = String.format(
                 Locale.ROOT,
-                "%s, %,d states, %d found",
-                NumberFormats.counted(soFar.runs(), "run"),
+                "%,d states, %d found",
                 soFar.states(),
                 soFar.findings().size());
         double seconds = soFar.wallSeconds() - store.before().hunt().wallSeconds();
-        if (log != null) {
-            log.reached(seconds, soFar.cpuSeconds(), message);
-        }
         if (plan.budget() == null) {
             progress.reached(soFar.runs(), plan.runs(), message);
         } else {
-
-            progress.reached((long) (seconds * ONE_SECOND_NANOS), plan.budget().toNanos(), message);
+            progress.reached(
+                    (long) (seconds * ONE_SECOND_NANOS),
+                    plan.budget().toNanos(),
+                    NumberFormats.counted(soFar.runs(), "run") + ", " + message);
         }
         if (store.isDue()) {
             store.save(explorer.trail(), false);
@@ -178,11 +175,10 @@ final class ExplorationSession implements HuntListener {
         Capsule capsule = finding.capsule();
         store.write(finding, capsule);
         store.save(explorer.trail(), false);
-        progress.close();
-        messages.println("seed " + capsule.seed() + ": "
+        progress.printAbove(() -> messages.println("seed " + capsule.seed() + ": "
                 + (capsule.violation().invariant().equals(FailedCode.OBSERVER)
                         ? "a check threw an exception"
-                        : capsule.violation().invariant() + " is violated"));
+                        : capsule.violation().invariant() + " is violated")));
         messages.flush();
     }
 }

@@ -6,7 +6,6 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.DistributionOptions;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
@@ -27,6 +26,7 @@ import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -156,8 +156,9 @@ public final class ExploreCommand extends Subcommand {
         session.notes(List.of(plan.scenario()));
         plan.whyNoRounds().ifPresent(reason -> messages.println("note: no run has rounds, because " + reason));
         try (RunPlace place = distribution.open();
-                ProgressDisplay progress =
-                        plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
+                ConsoleProgress progress = plan.budget() == null
+                        ? session.progress(ConsoleProgress.Unit.RUNS)
+                        : session.progress(ConsoleProgress.Unit.TIME)) {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress, failFast);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();

@@ -4,13 +4,13 @@ import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.PictureOption;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.shrink.LastingReplay;
@@ -92,7 +92,7 @@ public final class ReplayCommand extends Subcommand {
         otherClasses.ifPresent(difference -> out.println("note: " + difference));
         out.flush();
         LastingReplay lasting;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             lasting = LastingReplay.of(capsule, progress);
         }
         Replay replay = lasting.replay();

@@ -9,7 +9,7 @@ final class AlertLines {
     /** Each run limits its own alerts, but a command can have thousands of runs. */
     private static final int MAX_LINES = 50;
 
-    /** Erases a progress bar, which then redraws itself on the next line. */
+    /** Erases the progress line, which then redraws itself on the next line. */
     private static final String ERASE_LINE = "\r\033[K";
 
     private final CommandSession session;

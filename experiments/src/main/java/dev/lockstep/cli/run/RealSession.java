@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
@@ -20,6 +19,7 @@ import dev.lockstep.report.LatencyCorrelation;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.Processes;
@@ -218,7 +218,7 @@ final class RealSession {
 
     private Prediction simulate(Scenario scenario) {
         long startNanos = System.nanoTime();
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             return Prediction.of(
                     scenario,
                     seed,
@@ -230,7 +230,7 @@ final class RealSession {
 
     private void warmUp(WarmUp pendingWarmUp) {
         String outcome;
-        try (ProgressDisplay progress = ProgressDisplay.ofWarmUp(session)) {
+        try (ConsoleProgress progress = session.progress("warming up", ConsoleProgress.Unit.TIME)) {
             outcome = RealProcedure.warmUp(pendingWarmUp, progress);
         }
         // collect the warm-up's garbage, so that it does not inflate the run's first pauses
@@ -244,7 +244,7 @@ final class RealSession {
         }
         boolean isLive = instruments.isSampled() && session.isInteractive();
         try (LiveView view = new LiveView(session.err(), onThreads.duration());
-                ProgressDisplay progress = ProgressDisplay.ofRealRun(session)) {
+                ConsoleProgress progress = session.progress(ConsoleProgress.Unit.TIME)) {
             AlertLines alerts = new AlertLines(session);
             WindowWatch windows = bounds.watch(run, alert -> view.above(() -> alerts.print(alert, "")));
             if (metrics != null) {

@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
@@ -20,6 +19,7 @@ import dev.lockstep.report.TrialsPage;
 import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NoteCounts;
@@ -183,7 +183,7 @@ final class TerminalSession implements ExperimentSession {
         }
         WindowWatch windows = thresholds.watch(run, alert -> alerts.print(alert, ""));
         RunResult result;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
             ProgressListener listener = ProgressListener.both(progress, run.stoppingWhen(session::isInterrupted));
             result = interruptibly(() -> execute(run, listener));
         }
@@ -243,7 +243,7 @@ final class TerminalSession implements ExperimentSession {
         List<RunResult> results = new ArrayList<>();
         long events = 0;
         int submitted = 0;
-        try (ProgressDisplay progress = ProgressDisplay.ofTrials(session);
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS);
                 OrderedExecutor<FinishedTrial> pool = new OrderedExecutor<>("trial-worker", workers)) {
             while (!artifacts.isPropertyViolated() && (submitted < count || pool.pending() > 0)) {
                 if (submitted < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {

@@ -4,13 +4,13 @@ import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.report.DiagnosisOutput;
 import dev.lockstep.runner.SweepTask;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
@@ -73,7 +73,7 @@ public final class DiagnoseCommand extends Subcommand {
     }
 
     private BottleneckAnalysis observe(Scenario changed, int runsAtOnce) {
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
             return BottleneckAnalysis.observe(
                     changed, Seeds.parse(seeds), goal == null ? null : goal.of(changed), runsAtOnce, progress);
         }

@@ -3,7 +3,6 @@ package dev.lockstep.cli.study;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.growth.Condition;
@@ -13,6 +12,7 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.GrowthReport;
 import dev.lockstep.scenario.Capabilities;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.StopWatch;
 import java.time.Duration;
@@ -138,7 +138,7 @@ final class GrowthOptions {
     private static List<GrowthRow> measure(CommandSession session, List<Supplier<GrowthRow>> planned) {
         session.onInterrupt(Thread.currentThread()::interrupt);
         List<GrowthRow> rows = new ArrayList<>();
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
             for (Supplier<GrowthRow> next : planned) {
                 GrowthRow row = next.get();
                 rows.add(row);

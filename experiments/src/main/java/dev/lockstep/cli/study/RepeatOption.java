@@ -1,10 +1,10 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandSession;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cost.CostProcesses;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +43,9 @@ final class RepeatOption {
         return wanted;
     }
 
-    /** Measures the scenarios in {@code count} JVMs, with a progress bar. */
+    /** Measures the scenarios in {@code count} JVMs. */
     static Costs measure(List<Scenario> scenarios, long seed, int count, CommandSession session) {
-        try (ProgressDisplay progress = ProgressDisplay.ofProcesses(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
             return CostProcesses.measure(scenarios, seed, count, done -> progress.reached(done, count, done));
         }
     }

@@ -4,7 +4,6 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.OptionValues;
-import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
@@ -15,6 +14,7 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.report.TuningOutput;
 import dev.lockstep.report.UndecidedRuns;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
@@ -136,7 +136,7 @@ public final class TuneCommand extends Subcommand {
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
         Tuning tuning;
         Tuner tuner;
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
+        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
             tuner = new Tuner(plan, source, runsAtOnce, progress, undecided)
                     .tryingFirst(known)
                     .using(strategy);

@@ -102,8 +102,7 @@ class SweepQuestionsTest {
     @Test
     void eachCellGetsAsManySeedsAsItsPrecisionTakes() {
         Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");
-        // a slow machine reports its progress
-        assertThat(output.err.lines()).allMatch(line -> line.matches("(projected|progress|expected|to shorten) .*"));
+        assertThat(output.err).isEmpty();
         assertThat(output.out)
                 .contains("every cell uses a prefix of the same seeds, 1..90")
                 .contains("until throughput ±1 %: reached in 2 of 2 cells, with 30 to 68 seeds")

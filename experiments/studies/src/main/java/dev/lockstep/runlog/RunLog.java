@@ -109,13 +109,14 @@ public final class RunLog {
     /** Reports the number of runs after each one. {@code planned} is 0 if the total is not known. */
     public RunLog reportingTo(ProgressListener listener, long planned) {
         progress = listener;
-        plannedRuns = planned;
+        expect(planned);
         return this;
     }
 
     /** Corrects the planned number of runs. */
-    public void expect(long planned) {
+    public synchronized void expect(long planned) {
         plannedRuns = planned;
+        progress.reached(runs, plannedRuns, events);
     }
 
     /** Adds a run of the row that its cell is. {@code qualifier} distinguishes its capsule from those of the other rows. */
@@ -271,9 +272,10 @@ public final class RunLog {
         return thresholds;
     }
 
-    /** Returns the listener that a long run polls. */
+    /** Returns the listener that a long run polls, which shows how far that run is. */
     public ProgressListener polling() {
-        return ProgressListener.polling(progress::poll);
+        return ProgressListener.both(
+                ProgressListener.polling(progress::poll), ProgressListener.atEveryPosition(progress::pollAt));
     }
 
     /** Returns the first runs in which a check failed. */

@@ -45,6 +45,7 @@ public final class SweepExecution {
     private CellStopping stopping = CellStopping.NEVER;
     private @Nullable KeptRuns stored;
     private SweepSink sink = SweepSink.NONE;
+    private ProgressListener earliest = ProgressListener.NONE;
     /**
      * The index of the first run that was not restored from storage. Unknown until all stored runs have been reported.
      */
@@ -140,6 +141,13 @@ public final class SweepExecution {
         if (executor == RunExecutor.SIMULATED) {
             executor = RunExecutor.simulating(preparation);
         }
+        return this;
+    }
+
+    /** Passes the position of the earliest unfinished run to {@link ProgressListener#pollAt}, on its worker. */
+    @Internal
+    public SweepExecution following(ProgressListener listener) {
+        earliest = listener;
         return this;
     }
 
@@ -396,8 +404,13 @@ public final class SweepExecution {
     private SweepRun executeWith(RunExecutor runner, int index, int worker, ProgressListener progress) {
         Cell cell = plan.cellOf(index);
         long seed = plan.seedOf(index);
+        ProgressListener position = ProgressListener.atEveryPosition((nowNanos, endNanos, events) -> {
+            if (index == next) {
+                earliest.pollAt(nowNanos, endNanos, events);
+            }
+        });
         try {
-            SweepRun run = runner.carryOut(index, cell, seed, worker, progress);
+            SweepRun run = runner.carryOut(index, cell, seed, worker, ProgressListener.both(progress, position));
             sink.ended(run);
             return run;
         } catch (RuntimeException | Error e) {
