@@ -134,10 +134,11 @@ class CatalogTest {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             assertThat(output.lines()
-                            .filter(line -> line.startsWith("seed "))
+                            .filter(line -> line.contains(", seed"))
                             .findFirst()
                             .orElseThrow())
-                    .startsWith("seed 5   scenario " + entry.name());
+                    .startsWith(entry.name())
+                    .containsPattern(", seeds? 5\\b");
         } finally {
             process.destroyForcibly();
         }

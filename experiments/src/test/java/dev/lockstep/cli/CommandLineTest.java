@@ -66,7 +66,7 @@ class CommandLineTest {
         Path file = write("mine.yaml", "name: mine\nprotocol: echo\nduration: 2s\n");
         Output output = execute("run", file.toString(), "--set", "clients=3");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).startsWith("seed 1   scenario mine");
+        assertThat(output.out).startsWith("mine: echo, ").contains(", seed 1\n");
     }
 
     @Test

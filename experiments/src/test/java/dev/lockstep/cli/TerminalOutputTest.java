@@ -67,7 +67,7 @@ class TerminalOutputTest {
 
         assertThat(summary).containsSubsequence("A THRESHOLD WAS CROSSED", "all checks held", "CROSSED", "--verbose");
         assertThat(execute(true, 0, RUN + trials + " --threshold throughput>0")).doesNotContain("CROSSED");
-        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(35);
+        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(30);
         assertThat(execute(true, 1, command + " --verbose"))
                 .doesNotContain("--verbose")
                 .hasLineCount((int) execute(false, 1, command).lines().count());
@@ -78,8 +78,8 @@ class TerminalOutputTest {
     void aPipeGetsTheSummaryFirstAndEachLineOnlyOnce(String trials) {
         List<String> lines = execute(false, 0, "run " + SMALL + trials).lines().toList();
 
-        assertThat(lines.get(2)).startsWith("all checks held").isEqualTo(lines.get(lines.size() - 1));
-        assertThat(lines.subList(3, lines.size()))
+        assertThat(lines.get(1)).startsWith("all checks held").isEqualTo(lines.get(lines.size() - 1));
+        assertThat(lines.subList(2, lines.size()))
                 .filteredOn(line -> line.matches(".*\\w.*"))
                 .doesNotHaveDuplicates();
         assertThat(lines).filteredOn(line -> line.contains("fingerprint")).hasSize(1);
@@ -104,7 +104,6 @@ class TerminalOutputTest {
                         "--out",
                         directory.toString())
                 .lines()
-                .dropWhile(line -> !line.isEmpty())
                 .toList();
 
         assertThat(lines.get(1)).startsWith("A CHECK FAILED");
@@ -118,23 +117,34 @@ class TerminalOutputTest {
 
     @Test
     void aSummaryNamesTheListedSeeds() {
-        assertThat(execute(false, 0, "run " + SMALL + " --summary --seeds 1,5")).contains("2, from the seeds 1,5");
+        assertThat(execute(false, 0, "run " + SMALL + " --summary --seeds 1,5"))
+                .contains(", seeds 1,5\n", "over 2 trials");
     }
 
     @Test
     void aSaturationSearchThatMeetsNoBoundOpensWithThat() {
         assertThat(execute(
                         false, 1, "saturate " + SMALL + " --seeds 1 --most 200 --threshold latency.p50<0ms --summary"))
-                .containsSubsequence("NO LOAD MEETS THE BOUNDS", "no check failed");
+                .containsSubsequence("NO LOAD MEETS THE BOUNDS", "all checks held");
     }
 
     @Test
     void aCrossedThresholdIsTheFirstVerdictAndTheLast() {
         assertThat(execute(false, 1, "run " + SMALL + " --threshold throughput<0")
                         .lines()
-                        .skip(2))
+                        .skip(1))
                 .startsWith("A THRESHOLD WAS CROSSED", "all checks held")
-                .endsWith("all checks held", "A THRESHOLD WAS CROSSED");
+                .endsWith("A THRESHOLD WAS CROSSED");
+    }
+
+    @Test
+    void theCommandForTheWorstRunOfACrossedThresholdRepeatsItsValue() {
+        String threshold = " --summary --threshold throughput>1000";
+        String output = execute(false, 1, "run " + SMALL + " --seeds 1..3" + threshold);
+        String worst = output.replaceFirst("(?s).*at worst (.*?), with seed.*", "$1");
+        String repeat = output.replaceFirst("(?s).*\nrepeat   .*?(run raft[^\n]*).*", "$1");
+
+        assertThat(execute(false, 1, repeat + " --history none" + threshold)).contains("CROSSED: " + worst);
     }
 
     @Tag("ci")
@@ -151,9 +161,11 @@ class TerminalOutputTest {
         List<String> all = execute(false, 0, command).lines().toList();
         List<String> summary = execute(false, 0, command + " --summary").lines().toList();
 
-        assertThat(all).hasSizeGreaterThan(summary.size()).startsWith(summary.toArray(String[]::new));
-        assertThat(summary.stream().dropWhile(line -> !line.isEmpty()).limit(3))
-                .contains("all checks held in all runs");
+        assertThat(all).hasSizeGreaterThan(summary.size());
+        // alone, the lines are wrapped, and one says what shows the rest
+        assertThat(String.join("", all))
+                .containsIgnoringWhitespaces(String.join("", summary).replaceFirst("more  +--verbose adds.*", ""));
+        assertThat(summary.stream().limit(4)).anyMatch(line -> line.startsWith("all checks held in all runs"));
         assertThat(all).filteredOn(line -> line.startsWith("fingerprint")).hasSizeLessThan(2);
     }
 
@@ -161,7 +173,7 @@ class TerminalOutputTest {
     void anExperimentWithItsOwnTablesOpensWithTheVerdict() {
         assertThat(execute(false, 0, "run raft-figure16 --trials 1 --history none --set duration=2s")
                         .lines()
-                        .skip(3))
+                        .dropWhile(line -> line.startsWith("raft-figure16: ") || line.startsWith("experiment ")))
                 .startsWith("all checks held in all runs")
                 .endsWith("all checks held in all runs")
                 .containsOnlyOnce("randomness: time without leader, ms");
@@ -187,7 +199,7 @@ class TerminalOutputTest {
                 directory.toString());
 
         assertThat(summary).contains("A CHECK FAILED", "violation of", "\nreplay ");
-        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(35);
+        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(30);
     }
 
     @ParameterizedTest

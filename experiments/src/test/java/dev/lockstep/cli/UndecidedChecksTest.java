@@ -173,7 +173,7 @@ class UndecidedChecksTest {
 
         assertThat(text.exitCode).isZero();
         assertThat(text.out)
-                .contains("undecided", "(options.bug=UNDECIDED), seed 1: " + TEXT, "; the same in 1 more\n")
+                .contains("undecided", "options.bug=UNDECIDED, seed 1: " + TEXT, "; the same in 1 more\n")
                 .endsWith(VERDICT + "some checks in 2 of 4 runs\n");
         assertThat(Files.readString(sweep.resolve("runs.csv"))).contains(",undecided,", ",never-marked,");
         assertThat(json.path("undecided").intValue()).isEqualTo(2);

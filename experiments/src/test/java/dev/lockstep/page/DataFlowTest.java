@@ -70,7 +70,7 @@ class DataFlowTest {
         assertThat(lines)
                 .filteredOn(line -> line.matches(".*receives Appended.*matchIndex=3.*"))
                 .hasSizeGreaterThanOrEqualTo(2);
-        assertThat(lines).anyMatch(line -> line.contains("storage log[2] = (term 1: put k0 \"a\""));
+        assertThat(lines).anyMatch(line -> line.contains("storage log[2] = index 3 (term 1: put k0 \"a\""));
     }
 
     @Test

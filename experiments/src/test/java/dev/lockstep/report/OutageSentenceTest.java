@@ -21,7 +21,7 @@ class OutageSentenceTest {
                 """), 1);
 
         // the run ends during an interruption
-        assertThat(RunSentences.unserved(result).orElseThrow())
+        assertThat(RunSentences.outages(result).orElseThrow())
                 .containsPattern("in \\d+ interruptions \\(1 outage\\), longest above [\\d.]+ s$");
     }
 
@@ -33,12 +33,12 @@ class OutageSentenceTest {
 
     @Test
     void aRunWithoutAnOutageNamesNoThresholdThatAWaitMayExceed() {
-        assertThat(unserved("network: {loss: 0.01}")).endsWith("; no outage");
+        assertThat(unserved("network: {loss: 0.01}")).isEqualTo("no outage");
     }
 
     private static String unserved(String field) {
         Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 3, clients: 1, duration: 19s, "
                 + "workload: {closedLoop: {outstanding: 1, thinkTime: 10ms, start: 3s}}, " + field + "}");
-        return RunSentences.unserved(Runner.run(scenario, 1)).orElseThrow();
+        return RunSentences.outages(Runner.run(scenario, 1)).orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.IndexedRecord;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationText;
 import dev.lockstep.random.Mix;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A log entry: the term in which a leader created it, and either a command (§5.3) or a configuration (dissertation
  * 4.1). Immutable.
  */
-public final class LogEntry {
+public final class LogEntry implements IndexedRecord {
 
     private static final int OVERHEAD_BYTES = 12;
 
@@ -79,6 +80,13 @@ public final class LogEntry {
     /** Returns the size on the wire and on disk. */
     public int sizeBytes() {
         return sizeBytes;
+    }
+
+    /** Indexes start at 1, and positions at 0. */
+    @Internal
+    @Override
+    public long indexAt(long position) {
+        return position + 1;
     }
 
     @Override

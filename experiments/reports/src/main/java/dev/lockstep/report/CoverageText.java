@@ -69,7 +69,6 @@ final class CoverageText {
         rows.add("--json lists what was not reached" + measuredIn(coverage.runs(), allRuns));
         List<String> lines = new ArrayList<>();
         rows.forEach(row -> lines.add(String.format(Locale.ROOT, "%-13s%s", lines.isEmpty() ? "coverage" : "", row)));
-        lines.addAll(warnings(coverage));
         return lines;
     }
 

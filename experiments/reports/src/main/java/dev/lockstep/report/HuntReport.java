@@ -4,7 +4,9 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.KnownFailure;
@@ -106,44 +108,26 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      * @param replay maps the path of a capsule to its replay command
      */
     public void print(PrintStream out, Function<Path, String> replay) {
-        print(out, replay, new Sequel(Map.of(), groupedByShape(), null), List.of());
+        outcome(replay, new Sequel(Map.of(), groupedByShape(), null), List.of()).print(out);
     }
 
-    /**
-     * Like {@link #print(PrintStream, Function)}, with what only the command knows. */
+    /** Returns the outcome, with what only the command knows. Its summary has the command that replays each failure. */
     @Internal
-    public void print(PrintStream out, Function<Path, String> replay, Sequel sequel, List<String> notes) {
-        if (!prey.isEmpty()) {
-            out.println(table());
-            prey.forEach(one -> print(one, out, replay, sequel));
-            sequel.groups.lines().forEach(out::println);
+    public Outcome outcome(Function<Path, String> replay, Sequel sequel, List<String> notes) {
+        Report details = new Report(Report.RESULT);
+        Outcome outcome = new Outcome("", details);
+        outcome.summary().answer(table());
+        for (Prey one : prey) {
+            outcome.summary().answer(new Preformatted("", "replay   " + replay.apply(one.file())));
+            details.textOnly(Summary.linesOf(out -> print(one, out, sequel)));
         }
-        CheckText.lines(hunt.checks()).forEach(out::println);
-        if (prey.isEmpty()) {
-            CoverageText.lines(hunt.coverage(), hunt.runs()).forEach(out::println);
-        } else {
-            CoverageText.warnings(hunt.coverage()).forEach(out::println);
-        }
-        out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
-        notes.forEach(note -> out.println("note: " + note));
-        out.println(summary(sequel.groups));
-    }
-
-    /** Returns the verdict, the table of failures with the command that replays each, and what was not checked. */
-    @Internal
-    public Summary lead(Function<Path, String> replay, Sequel sequel, List<String> notes) {
-        Summary lead = new Summary()
-                .verdict(new Verdict(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups)));
-        if (prey.isEmpty()) {
-            lead.checks(hunt.checks());
-        } else {
-            lead.findings(List.of(table().toString()))
-                    .findings(prey.stream()
-                            .map(one -> "replay   " + replay.apply(one.file()))
-                            .toList());
-        }
-        return lead.results(CoverageText.warnings(hunt.coverage()))
-                .results(notes.stream().map(note -> "note: " + note).toList());
+        details.textOnly(prey.isEmpty() ? CoverageText.lines(hunt.coverage(), hunt.runs()) : sequel.groups.lines());
+        outcome.summary()
+                .notes(CoverageText.warnings(hunt.coverage()))
+                .notes(notes.stream().map(note -> NoteText.PREFIX + note).toList())
+                .notes(List.of("note: latency and throughput are not checked; use thresholds or a baseline for them"));
+        Verdict verdict = new Verdict(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups));
+        return outcome.with(RunLog.of(hunt.checks()), verdict, List.of());
     }
 
     private TextTable table() {
@@ -164,7 +148,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         return table;
     }
 
-    private void print(Prey one, PrintStream out, Function<Path, String> replay, Sequel sequel) {
+    private void print(Prey one, PrintStream out, Sequel sequel) {
         String continuation = sequel.continuations.get(one.file());
         out.println("seed " + one.seed() + ": " + one.violation().invariant()
                 + (one.capsule().seed() == one.seed()
@@ -185,7 +169,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (continuation != null) {
             out.println("continue " + continuation);
         }
-        out.println("replay   " + replay.apply(one.file()));
+        out.println("capsule  " + one.file());
         if (hunt.scope() == null) {
             out.println("verify   " + verification(new FailureRate(one.times(), hunt.runs()))
                     + (sequel.explore == null

@@ -7,6 +7,7 @@ import dev.lockstep.metric.MachineMetrics;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.HeatMap;
+import dev.lockstep.page.Prose;
 import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
@@ -23,11 +24,6 @@ final class MachineReport {
 
     private static final int MAX_ROWS = 16;
 
-    /** The lines of a table in the summary that are not rows: a blank line, the header and its rule. */
-    private static final int TABLE_OVERHEAD = 3;
-
-    private static final int MIN_ROWS = 2;
-
     private final RunResult result;
     private final List<MachineUse> machines;
 
@@ -43,14 +39,14 @@ final class MachineReport {
     /** Adds nothing if the run has neither groups nor machines. */
     void addTo(Report report, TimeCharts time) {
         ClusterOverTime overTime = result.clusterOverTime();
-        unavailable().ifPresent(text -> report.section("Groups").gap().prose("Groups: " + text + "."));
+        unavailable().ifPresent(text -> report.section("Groups").pageOnly(() -> new Prose("Groups: " + text + ".")));
         if (overTime != null && !overTime.unavailableGroups().isEmpty()) {
             report.section("Groups").pageOnly(() -> time.unavailableGroups(overTime));
         }
         if (hasMachines()) {
             report.section("Machines");
-            imbalance().ifPresent(text -> report.gap().prose("Imbalance: " + text + "."));
-            report.table(table(MAX_ROWS));
+            imbalance().ifPresent(text -> report.pageOnly(() -> new Prose("Imbalance: " + text + ".")));
+            report.table(table());
             if (overTime != null) {
                 report.charts(() -> heatMaps(overTime, time));
             }
@@ -88,22 +84,14 @@ final class MachineReport {
         }
     }
 
-    /** Returns a blank line and as much of the table as fits, or nothing if too little does. */
-    List<String> tableWithin(int room) {
-        int rows = Math.min(MAX_ROWS, room - TABLE_OVERHEAD);
-        return !hasMachines() || rows < MIN_ROWS
-                ? List.of()
-                : ("\n" + table(rows)).lines().toList();
-    }
-
     /** Returns all machines by id if they fit, and otherwise the busiest first. */
-    private TextTable table(int maxRows) {
-        boolean fits = machines.size() <= maxRows;
+    private TextTable table() {
+        boolean fits = machines.size() <= MAX_ROWS;
         List<Column> columns = columns();
         TextTable table = new TextTable()
                 .text(fits ? "machine" : "busiest of " + ReportNumbers.integer(machines.size()))
                 .figures(columns.stream().map(Column::header).toArray(String[]::new));
-        for (MachineUse machine : fits ? machines : busiest(maxRows)) {
+        for (MachineUse machine : fits ? machines : busiest(MAX_ROWS)) {
             List<String> cells = new ArrayList<>(List.of("machine " + machine.machine()));
             columns.forEach(column -> cells.add(column.text(machine)));
             table.row(cells.toArray(String[]::new));

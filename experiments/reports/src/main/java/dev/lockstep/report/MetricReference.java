@@ -71,7 +71,7 @@ public final class MetricReference {
     }
 
     private static void printWrapped(PrintStream out, String line) {
-        RunSummary.fit(line, Integer.MAX_VALUE, 6).forEach(out::println);
+        Wrapping.of(line, 6).forEach(out::println);
     }
 
     /** Returns the metrics as the fields of a JSON object. */

@@ -61,7 +61,7 @@ public final class NoteReport {
     /** Returns the lines on the window and the leaders. */
     public List<String> conditions() {
         return facts().stream()
-                .map(fact -> RunSummary.labelled(fact.label(), fact.text()))
+                .map(fact -> Wrapping.labelled(fact.label(), fact.text()))
                 .toList();
     }
 

@@ -61,7 +61,7 @@ final class OperationStatistics {
                 "throughput (op/s)",
                 "%s",
                 ReportNumbers.throughput(new MeasuredRun(result).requests().operationsPerSecond()));
-        lines.addAll(RunSentences.outcomes(result));
+        result.errors().forEach((kind, count) -> lines.add("error " + kind + ": " + ReportNumbers.integer(count)));
         result.errors().forEach((kind, count) -> row("error: " + kind, "%,d", count));
     }
 

@@ -136,8 +136,22 @@ public final class Outcome {
                         ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
                         : verdict);
         ofChecks.ifPresent(summary::verdict);
-        report.addTo(summary);
+        report.addTo(summary.violations(report.violations()), report.undecided());
         return fields(report.fields());
+    }
+
+    /** Like {@link #with(RunLog)}, for a result that has its own words for its checks, and adds its violations itself. */
+    Outcome with(RunLog runs, Verdict verdict, List<String> undecided) {
+        log = runs;
+        ofChecks = Optional.of(verdict);
+        new RunLogReport(runs).addTo(summary.verdict(verdict), undecided);
+        return this;
+    }
+
+    /** Adds the command that repeats the worst run of each threshold that was crossed. */
+    public Outcome repeating(RunLog runs, Function<RunLog.RunId, String> command) {
+        runs.worstRuns().forEach(run -> summary.commands(List.of("repeat   " + command.apply(run))));
+        return this;
     }
 
     public RunLog log() {

@@ -15,15 +15,12 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 
-/** Selects the headline metrics of a run or a series of trials: what clients saw, or else the protocol's own metrics. */
+/** Selects the headline metrics of a run: what clients saw, or else the protocol's own metrics. */
 final class RunHeadlines {
 
     private static final int MAX_ITEMS = 5;
@@ -36,32 +33,11 @@ final class RunHeadlines {
         if (result.operations().invoked() > 0) {
             return block(ofClients(result));
         }
-        return block(ofProtocol(metrics, result.measures().keySet()).map(name -> {
+        return block(names(metrics, result.measures().keySet()).stream().map(name -> {
             MetricLabel label = MetricLabel.of(metrics, name);
             Number value = Objects.requireNonNull(result.measures().get(name));
             return new Headlines.Item(label.title(), ReportNumbers.above(value) + number(value.doubleValue()), "");
         }));
-    }
-
-    /** Returns the means over the trials, starting with the experiment's own metrics. */
-    static List<Block> of(TrialsReport trials, MetricRegistry metrics) {
-        Map<String, Spread> spreads = new LinkedHashMap<>(trials.measured());
-        Stream<String> names = trials.measures().containsKey(TrialsReport.OPERATIONS)
-                ? Stream.concat(TrialsReport.CLIENT_METRICS.stream(), Stream.of(Availability.DOWNTIME))
-                : ofProtocol(metrics, trials.measures().keySet());
-        names.forEach(name -> spreads.computeIfAbsent(name, trials.measures()::get));
-        return block(spreads.entrySet().stream().map(metric -> mean(metric.getKey(), metric.getValue(), metrics)));
-    }
-
-    private static Headlines.Item mean(String name, Spread spread, MetricRegistry metrics) {
-        boolean isPercent = name.equals(Availability.FRACTION);
-        DoubleFunction<String> format = isPercent ? RunHeadlines::percent : RunHeadlines::number;
-        MetricLabel label = MetricLabel.of(metrics, name);
-        String trials = ReportNumbers.counted(spread.count(), "trial");
-        String note = spread.min() == spread.max()
-                ? "in " + trials
-                : "mean of " + trials + "; range " + spread.text("min", format) + " to " + spread.text("max", format);
-        return new Headlines.Item(isPercent ? label.text() : label.title(), spread.text("mean", format), note);
     }
 
     private static Stream<Headlines.Item> ofClients(RunResult result) {
@@ -102,13 +78,19 @@ final class RunHeadlines {
         return items.stream();
     }
 
-    /** Returns the measured metrics in the order of their registration, those that can be better or worse first. */
-    private static Stream<String> ofProtocol(MetricRegistry metrics, Set<String> measured) {
-        return metrics.withReported(measured).specific().stream()
-                .sorted(Comparator.comparing(metric ->
-                        metric.direction() != Metric.Direction.HIGHER && metric.direction() != Metric.Direction.LOWER))
-                .map(Metric::name)
-                .filter(name -> measured.contains(name) && !ResourceMetrics.isResource(name));
+    /** Returns the measured headline metrics, or else the first of the protocol that can be better or worse. */
+    static List<String> names(MetricRegistry metrics, Set<String> measured) {
+        List<String> marked =
+                metrics.headlines().stream().filter(measured::contains).toList();
+        return !marked.isEmpty()
+                ? marked
+                : metrics.withReported(measured).specific().stream()
+                        .sorted(Comparator.comparing(metric -> metric.direction() != Metric.Direction.HIGHER
+                                && metric.direction() != Metric.Direction.LOWER))
+                        .map(Metric::name)
+                        .filter(name -> measured.contains(name) && !ResourceMetrics.isResource(name))
+                        .limit(MAX_ITEMS)
+                        .toList();
     }
 
     private static List<Block> block(Stream<Headlines.Item> candidates) {
@@ -125,7 +107,7 @@ final class RunHeadlines {
     }
 
     /** Formats a value with few digits. A fraction just below 1, such as a delivery ratio, is not rounded up to it. */
-    private static String number(double value) {
+    static String number(double value) {
         if (!Double.isFinite(value)) {
             return ReportNumbers.of(value);
         }

@@ -8,7 +8,9 @@ import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.FailedRun;
@@ -48,12 +50,44 @@ final class RunLogReport {
         return thrown > 0 && thrown == checks.runs().failed();
     }
 
-    void addTo(Summary summary) {
-        summary.violations(violations())
-                .undecided(undecided())
-                .findings(RunSummary.notRun(checks))
-                .thresholds(log.thresholds())
-                .notes(notes.notes());
+    /** Adds everything but the verdict and the violations. Undecided checks that those lines do not name are added. */
+    void addTo(Summary summary, List<String> undecided) {
+        summary.undecided(undecided);
+        // a violation ends its run, and leaves other checks open; the details list them
+        if (checks.status() != CheckStatus.FAILED) {
+            List<CheckSummary.Total> unnamed = checks.checks().stream()
+                    .filter(check -> undecided.stream().noneMatch(line -> line.contains(check.name())))
+                    .toList();
+            summary.undecided(TextWriter.lines(checks(new CheckSummary(checks.runs(), unnamed), CheckStatus.UNDECIDED)))
+                    .findings(TextWriter.lines(checks(checks, CheckStatus.NOT_RUN)));
+        }
+        summary.thresholds(log.thresholds()).notes(notes.notes());
+    }
+
+    /** Lists the enabled checks that have a status in some run, with a line for each reason. */
+    static Facts checks(CheckSummary summary, CheckStatus status) {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        for (CheckSummary.Total check : summary.checks()) {
+            CheckSummary.Counts runs = check.runs();
+            if (runs.with(status) > 0 && !(status == CheckStatus.NOT_RUN && NotEnabled.includes(check.reason()))) {
+                // the reason is that of the worst status, and a failure has its violation instead
+                boolean isWorst = status == runs.status();
+                boolean hasReason = isWorst
+                        && status != CheckStatus.FAILED
+                        && !check.reason().isEmpty();
+                // a check may apply to some runs only, and a fraction would read as if it had failed in the others
+                boolean isClean = isWorst && (status == CheckStatus.PASSED || status == CheckStatus.NOT_RUN);
+                String extent = isClean
+                        ? ""
+                        : ReportNumbers.coverage(
+                                runs.with(status), summary.runs().total());
+                byReason.computeIfAbsent(hasReason ? ": " + check.reason() : "", unseen -> new ArrayList<>())
+                        .add(check.name() + extent);
+            }
+        }
+        List<Fact> facts = new ArrayList<>();
+        byReason.forEach((reason, names) -> facts.add(new Fact(status.text(), String.join(", ", names) + reason)));
+        return new Facts(facts);
     }
 
     /** Returns the marks of a row whose runs have notes, such as {@code overload}; empty if it has none. */

@@ -6,7 +6,6 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Access;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.KindLatency;
-import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.measure.LatencySummary;
@@ -18,13 +17,13 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Facts;
-import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
-import dev.lockstep.scenario.Violation;
+import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,7 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The report on one run. A table added to {@link #content} appears in text, Markdown and HTML. */
+/** The report on one run. A table added to {@link #addDetails} appears in text, Markdown and HTML. */
 public final class RunReport {
 
     private static final int MAX_NODE_ROWS = 16;
@@ -40,64 +39,44 @@ public final class RunReport {
     private static final int LISTED_FAULTS = 3;
     private static final int FAULT_WIDTH = 34;
 
-    private static final int MAX_FAULT_LINES = 20;
     private static final int SLOWEST = 3;
 
     private static final int MAX_ACTIONS = 30;
 
-    private static final String AVAILABILITY = "Availability";
+    static final String AVAILABILITY = "Availability";
 
     private RunReport() {}
 
     /** Prints the verdict and the main metrics, then all tables, and the verdict again as the last line. */
     public static void print(RunResult result, PrintStream out) {
-        lead(result).printBefore(tables -> printTables(result, RunDetails.NONE, tables), out);
+        print(result, out, Layout.LEADING);
     }
 
     /** Prints the verdict and the main metrics on one screen. */
     public static void printSummary(RunResult result, PrintStream out) {
-        RunSummary.withoutHints(result).print(out);
+        print(result, out, Layout.ALONE);
     }
 
-    /**
-     * Returns the verdict and the main metrics in lines of at most 100 columns.
-     *
-     * @param maxLines the line limit; below 16 it may be exceeded, because no check outcome is omitted
-     * @param isTerminal if false, a violation stays one line of any length
-     */
-    @Internal
-    public static Summary summary(RunResult result, int maxLines, boolean isTerminal) {
-        return RunSummary.of(result, maxLines, isTerminal);
+    private static void print(RunResult result, PrintStream out, Layout layout) {
+        Outcome outcome = new RunSummary(null, result, RunDetails.NONE).alone(Thresholds.none());
+        outcome.summary()
+                .setUp(result.scenario() + ": "
+                        + ReportNumbers.counted(result.nodes().size(), "node") + ", " + simulated(result) + ", seed "
+                        + result.seed())
+                .setUpLines(layout)
+                .forEach(out::println);
+        outcome.print(out, layout, "RunReport.print");
     }
 
-    /** Returns the summary that precedes the tables. */
-    @Internal
-    public static Summary lead(RunResult result) {
-        Summary lead = RunSummary.of(result, RunSummary.UNABRIDGED, false);
-        return result.held() ? lead.findings(UndecidedText.lines(result.undecided())) : lead;
-    }
-
-    /** Prints all tables, and the verdict last. */
-    @Internal
-    public static void printTables(RunResult result, RunDetails details, PrintStream out) {
-        content(result, details, MetricRegistry.common()).print(out);
-    }
-
-    /** Wraps a line to the width of the summary, and truncates it after {@code maxLines}. */
-    @Internal
-    public static List<String> fit(String line, int maxLines) {
-        return RunSummary.fit(line, maxLines);
-    }
-
-    static Report content(RunResult result, RunDetails details, MetricRegistry metrics) {
+    /** Adds everything that {@link RunSummary} omits. */
+    static void addDetails(Report report, RunResult result, RunDetails details, MetricRegistry metrics) {
         RunCharts charts = new RunCharts(result);
-        Report report = new Report(Report.RESULT, Report.CHECKS, AVAILABILITY, "Latency");
-        report.highlights(() -> RunHeadlines.of(result, metrics)).highlights(() -> new TimeCharts(result).overview());
+        report.highlights(() -> result.held() ? RunHeadlines.of(result, metrics) : List.of())
+                .highlights(() -> new TimeCharts(result).overview());
         if (result.operations().invoked() > 0) {
             addOperations(report, result, details, charts);
-            addTimeline(report, result, details.lag());
-        } else if (isApplication(result)) {
-            report.gap().textOnly(RunSummary.faults(result, MAX_FAULT_LINES));
+            report.section("Replication").charts(() -> new TimeCharts(result).replicaLag(details.lag()));
+            report.section(AVAILABILITY).table(faultImpacts(result));
         }
         MachineReport machines = new MachineReport(result);
         machines.addTo(report, new TimeCharts(result));
@@ -108,16 +87,11 @@ public final class RunReport {
         }
         addMetrics(report.section("Metrics"), result, new MetricLabels(metrics));
         report.section("Messages").charts(charts::messages).table(traffic(result));
-        report.section(Report.CHECKS).gap().notes(NoteText.lines(result)).notes(FaultNotes.of(result.faults()));
-        report.checks(CheckSummary.of(result.checks()));
-        report.cost(RunSentences.cost(result));
-        report.findings(result.violations().stream().map(Violation::text).toList());
+        report.gap().cost(RunSentences.cost(result));
         result.violations().forEach(report::stacks);
         if (result.held()) {
-            report.add(Facts.of(RunSentences.safety(result)));
-            report.findings(UndecidedText.lines(result.undecided()));
+            report.section("Safety").add(Facts.of(RunSentences.safety(result)));
         }
-        return report.verdict(Verdicts.of(result));
     }
 
     /** Returns whether the nodes have kinds and no client invoked an operation, so that only faults and checks matter. */
@@ -126,12 +100,9 @@ public final class RunReport {
     }
 
     private static void addOperations(Report report, RunResult result, RunDetails details, RunCharts charts) {
+        report.section(AVAILABILITY).gap().add(RunSentences.service(result));
         report.section("Latency").charts(charts::latency).table(latency(result));
         OperationStatistics.addTo(report.section("Operations"), result, details);
-        Facts service = RunSentences.service(result);
-        if (!service.items().isEmpty()) {
-            report.section(AVAILABILITY).add(service);
-        }
         if (!result.phases().isEmpty()) {
             report.section("Phases").pageOnly(charts::phases).table(phases(result));
         }
@@ -140,12 +111,6 @@ public final class RunReport {
         report.table(
                 slowest(result, SLOWEST),
                 () -> slowest(result, Integer.MAX_VALUE).toTable());
-    }
-
-    private static void addTimeline(Report report, RunResult result, LagOverTime lag) {
-        report.section("Replication").charts(() -> new TimeCharts(result).replicaLag(lag));
-        report.gap().textOnly(new Timeline(result).lines(result.faults()));
-        report.section(AVAILABILITY).table(faultImpacts(result));
     }
 
     /** Returns the latency table, with a row per region and one for all clients. */
@@ -310,7 +275,7 @@ public final class RunReport {
     }
 
     /** Formats the outage, or returns a dash if the fault caused none. */
-    private static String outage(FaultImpact impact) {
+    static String outage(FaultImpact impact) {
         if (impact.outageOpen()) {
             return ReportNumbers.ABOVE + ReportNumbers.thousandths(impact.outageSeconds());
         }
@@ -458,8 +423,11 @@ public final class RunReport {
     /** Returns the text that follows "stopped" or "interrupted" for a run that ended early. */
     @Internal
     public static String partial(Scenario scenario, RunResult result) {
-        Duration simulated = Duration.ofMillis(Math.round(result.virtualSeconds() * 1e3));
-        return "after " + DurationText.format(simulated) + " of " + DurationText.format(scenario.duration())
+        return "after " + simulated(result) + " of " + DurationText.format(scenario.duration())
                 + "; checks and metrics cover only that time";
+    }
+
+    private static String simulated(RunResult result) {
+        return DurationText.format(Duration.ofMillis(Math.round(result.virtualSeconds() * 1e3)));
     }
 }

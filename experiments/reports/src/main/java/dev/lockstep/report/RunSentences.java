@@ -47,45 +47,15 @@ final class RunSentences {
                 counts.pending());
     }
 
-    /** Returns the counts and the throughput in one line, and a line for each kind of error. */
-    static List<String> outcomes(RunResult result) {
-        List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT,
-                "%s; %s ok per second",
-                counts(result.operations()),
-                ReportNumbers.throughput(new MeasuredRun(result).requests().operationsPerSecond())));
-        result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + ReportNumbers.integer(count)));
-        return lines;
-    }
-
-    /**
-     * Describes the fraction of requests served in time, its breakdown, and the start-up; empty if the result has no
-     * such metrics.
-     */
+    /** Describes the fraction of requests served in time, and the outages; empty if the result has no such metrics. */
     static Optional<String> availability(RunResult result) {
         Number fraction = result.measures().get(Availability.FRACTION);
         Number deadline = result.measures().get(Availability.DEADLINE);
         if (fraction == null || deadline == null) {
             return Optional.empty();
         }
-        String text = percent(fraction, 3) + " " + servedWithin(deadline);
-        if (fraction.doubleValue() < 1) {
-            List<String> parts = new ArrayList<>();
-            addPercent(parts, "reads", result.measures().get(Availability.READS));
-            addPercent(parts, "writes", result.measures().get(Availability.WRITES));
-            addPercent(parts, "worst client", result.measures().get(Availability.WORST_CLIENT));
-            text += " (" + String.join(", ", parts) + ")";
-        }
-        Number startup = result.measures().get(Availability.STARTUP);
-        Number ordinary = result.measures().get(Availability.THRESHOLD);
-        if (startup != null && ordinary != null && startup.doubleValue() > ordinary.doubleValue()) {
-            text += "; start-up took " + seconds(result, Availability.STARTUP)
-                    + (result.window() == null || result.window().includesStartup()
-                            ? " and counts in latency"
-                            : " and is not measured");
-        }
-        return Optional.of(text);
+        return Optional.of(percent(fraction, 3) + " " + servedWithin(deadline)
+                + outages(result).map(text -> "; " + text).orElse(""));
     }
 
     static String servedWithin(Number deadlineSeconds) {
@@ -93,32 +63,46 @@ final class RunSentences {
                 + DurationText.format(Duration.ofNanos(Math.round(deadlineSeconds.doubleValue() * 1e9)));
     }
 
-    /** Describes availability, outages and leases, where they were measured. */
+    /** Describes the window, the start-up, who was served in time, and the longest wait, where they were measured. */
     static Facts service(RunResult result) {
         List<Fact> facts = new ArrayList<>();
         new MeasuredRun(result).windowText().ifPresent(text -> facts.add(new Fact("window", text)));
-        new MeasuredRun(result).leaderText().ifPresent(text -> facts.add(new Fact("leader", text)));
-        availability(result).ifPresent(text -> facts.add(new Fact("availability", text)));
-        unserved(result).ifPresent(text -> facts.add(new Fact("unserved", text)));
-        leases(result).ifPresent(text -> facts.add(new Fact("leases", text)));
+        Number startup = result.measures().get(Availability.STARTUP);
+        Number ordinary = result.measures().get(Availability.THRESHOLD);
+        if (startup != null && ordinary != null && startup.doubleValue() > ordinary.doubleValue()) {
+            boolean counts = result.window() == null || result.window().includesStartup();
+            facts.add(new Fact(
+                    "start-up",
+                    "took " + seconds(result, Availability.STARTUP)
+                            + (counts ? " and counts in latency" : " and is not measured")));
+        }
+        List<String> parts = new ArrayList<>();
+        addPercent(parts, "reads", result.measures().get(Availability.READS));
+        addPercent(parts, "writes", result.measures().get(Availability.WRITES));
+        addPercent(parts, "worst client", result.measures().get(Availability.WORST_CLIENT));
+        if (!parts.isEmpty()) {
+            facts.add(new Fact("in time", String.join(", ", parts)));
+        }
+        // results of older versions have only the outages
+        if (result.measures().containsKey(Availability.LONGEST_UNSERVED)) {
+            facts.add(new Fact(
+                    "unserved",
+                    "a client for " + (result.lowerBounds().contains(Availability.LONGEST_UNSERVED) ? "" : "up to ")
+                            + seconds(result, Availability.LONGEST_UNSERVED)));
+        }
         return new Facts(facts);
     }
 
-    /** Describes the longest wait of a client and the outages; empty if the result has no such metrics. */
-    static Optional<String> unserved(RunResult result) {
+    /** Describes the outages; empty if the result has no such metrics. */
+    static Optional<String> outages(RunResult result) {
         Number outages = result.measures().get(Availability.OUTAGES);
         if (outages == null) {
             return Optional.empty();
         }
-        // results of older versions have only the outages
-        String client = result.measures().containsKey(Availability.LONGEST_UNSERVED)
-                ? "a client for " + (result.lowerBounds().contains(Availability.LONGEST_UNSERVED) ? "" : "up to ")
-                        + seconds(result, Availability.LONGEST_UNSERVED) + "; "
-                : "";
         if (outages.longValue() == 0) {
-            return Optional.of(client + "no outage");
+            return Optional.of("no outage");
         }
-        return Optional.of(client + "down " + seconds(result, Availability.DOWNTIME)
+        return Optional.of("down " + seconds(result, Availability.DOWNTIME)
                 + (result.clusterOverTime() == null ? " in " : " in the worst group; all groups had ")
                 + interruptions(result, outages.longValue()) + ", longest " + seconds(result, Availability.LONGEST)
                 + (outages.longValue() < MANY_OUTAGES
@@ -192,7 +176,7 @@ final class RunSentences {
         return new Fact("safety", properties + (result.operations().invoked() == 0 ? "" : "; responses " + responses));
     }
 
-    /** Describes the cost of the run: virtual time, events, wall-clock time and CPU time; and its fingerprint. */
+    /** Describes the cost of the run: virtual time, events, wall-clock time and CPU time. */
     static Facts cost(RunResult result) {
         double wallSeconds = Math.max(result.wallSeconds(), 1e-9);
         double pace = result.virtualSeconds() / wallSeconds;
@@ -213,7 +197,6 @@ final class RunSentences {
         if (result.runtimeRevision() != null) {
             facts.add(Origin.revision(List.of(result.runtimeRevision())));
         }
-        facts.add(new Fact("fingerprint", result.fingerprint()));
         return new Facts(facts);
     }
 }

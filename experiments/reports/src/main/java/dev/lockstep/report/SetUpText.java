@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.NodeKinds;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
@@ -90,7 +91,12 @@ public final class SetUpText {
     }
 
     private static String nodes(Scenario scenario) {
-        return NumberFormats.counted(scenario.nodes(), "node")
+        NodeKinds kinds = scenario.cluster().kinds();
+        return (kinds.isEmpty()
+                        ? NumberFormats.counted(scenario.nodes(), "node")
+                        : kinds.all().stream()
+                                .map(kind -> kind.nodes() * scenario.groups() + " × " + kind.name())
+                                .collect(Collectors.joining(", ")))
                 + (scenario.groups() > 1 ? " in " + NumberFormats.counted(scenario.groups(), "group") : "");
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
@@ -13,6 +14,7 @@ import dev.lockstep.page.Table;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -64,6 +67,16 @@ public final class Summary {
 
     /** The findings as a page shows them. */
     private final List<Block> findingBlocks = new ArrayList<>();
+
+    /** The blocks of the answer that a page has in another form. */
+    private final Set<Block> textOnly = Sets.newIdentityHashSet();
+
+    private final List<String> faults = new ArrayList<>();
+
+    /** The number of blocks of the answer that precede the faults. */
+    private int faultsAfter;
+
+    private int allFaults;
 
     private int keyColumns = 1;
 
@@ -120,7 +133,7 @@ public final class Summary {
         return this;
     }
 
-    /** Adds a table, unless it has no rows. */
+    /** Adds a table, unless it has no faults. */
     public Summary answer(TextTable table) {
         keyColumns = table.keyColumns();
         return table.isEmpty() ? this : answer(table.toTable());
@@ -129,6 +142,20 @@ public final class Summary {
     /** Adds lines such as the legend of the table, if there are any. */
     public Summary answer(List<String> lines) {
         return lines.isEmpty() ? this : answer(new Prose(String.join("\n", lines)));
+    }
+
+    /** Adds a part of the answer that a page has in another form, such as a chart. */
+    public Summary textOnly(Block block) {
+        textOnly.add(block);
+        return answer(block);
+    }
+
+    /** Adds the rows of the first of {@code count} faults to the text. A screen shows those that fit, and counts the rest. */
+    Summary faults(List<String> first, int count) {
+        faults.addAll(first);
+        allFaults = count;
+        faultsAfter = answer.size();
+        return this;
     }
 
     /** Adds notes, the most important first. Each begins with its label, such as {@code note:}. */
@@ -156,16 +183,21 @@ public final class Summary {
      * @param more what shows the rest, such as {@code --verbose}; unused if the rest follows
      */
     public List<String> lines(Layout layout, String more) {
-        int room = MAX_LINES + (answerLines(layout).size() > MAX_ANSWER_LINES ? Integer.MAX_VALUE / 2 : 0);
         int shownNotes = MAX_ITEMS;
-        while (layout != Layout.LEADING
-                && shownNotes > 1
-                && lines(layout, more, shownNotes).size()
-                                + wrapped(setUp, layout).size()
-                        > room) {
-            shownNotes--;
+        int shownFaults = faults.size();
+        boolean isLimited = layout != Layout.LEADING
+                && (!faults.isEmpty() || answerLines(layout).size() <= MAX_ANSWER_LINES);
+        int room = MAX_LINES - setUpLines(layout).size();
+        while (isLimited
+                && (shownNotes > 1 || shownFaults > 0)
+                && lines(layout, more, shownNotes, shownFaults).size() > room) {
+            if (shownFaults > MAX_ITEMS || shownNotes == 1) {
+                shownFaults--;
+            } else {
+                shownNotes--;
+            }
         }
-        return lines(layout, more, shownNotes);
+        return lines(layout, more, shownNotes, shownFaults);
     }
 
     /** Returns the lines that precede {@link #lines}. */
@@ -173,7 +205,7 @@ public final class Summary {
         return wrapped(setUp, layout);
     }
 
-    private List<String> lines(Layout layout, String more, int shownNotes) {
+    private List<String> lines(Layout layout, String more, int shownNotes, int shownFaults) {
         String where = layout == Layout.LEADING ? " below" : ", shown by " + more;
         List<String> lines = new ArrayList<>();
         verdicts().forEach(verdict -> lines.addAll(wrapped(List.of(verdict.text()), layout)));
@@ -182,7 +214,10 @@ public final class Summary {
         lines.addAll(wrapped(first(undecided, MAX_ITEMS, "and ", where), layout));
         lines.addAll(wrapped(findings, layout));
         lines.addAll(commands);
-        lines.addAll(answerLines(layout));
+        lines.addAll(linesOf(answer.subList(0, faultsAfter), layout));
+        lines.addAll(wrapped(faults.subList(0, shownFaults), layout));
+        lines.addAll(Timeline.omitted(allFaults, shownFaults));
+        lines.addAll(linesOf(answer.subList(faultsAfter, answer.size()), layout));
         lines.addAll(wrapped(first(notes, shownNotes, "notes        ", where), layout));
         lines.addAll(wrapped(TextWriter.lines(new Facts(footer)), layout));
         if (layout != Layout.LEADING && notes.size() <= shownNotes) {
@@ -192,8 +227,12 @@ public final class Summary {
     }
 
     List<String> answerLines(Layout layout) {
+        return linesOf(answer, layout);
+    }
+
+    private List<String> linesOf(List<Block> blocks, Layout layout) {
         List<String> lines = new ArrayList<>();
-        for (Block block : answer) {
+        for (Block block : blocks) {
             if (block instanceof Table table) {
                 lines.add("");
                 lines.addAll(
@@ -239,7 +278,7 @@ public final class Summary {
         if (!commands.isEmpty()) {
             blocks.add(new Preformatted("", String.join("\n", commands)));
         }
-        blocks.addAll(answer);
+        answer.stream().filter(block -> !textOnly.contains(block)).forEach(blocks::add);
         if (!notes.isEmpty()) {
             blocks.add(new Folded(ReportNumbers.counted(notes.size(), "note"), notes));
         }
@@ -279,7 +318,10 @@ public final class Summary {
     }
 
     Summary checks(CheckSummary checks) {
-        return results(RunSummary.notPassed(checks));
+        return results(TextWriter.lines(
+                new Facts(Stream.of(CheckStatus.FAILED, CheckStatus.UNDECIDED, CheckStatus.NOT_RUN)
+                        .flatMap(status -> RunLogReport.checks(checks, status).items().stream())
+                        .toList())));
     }
 
     public Summary results(List<String> lines) {

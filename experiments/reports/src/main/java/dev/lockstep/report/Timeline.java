@@ -1,15 +1,19 @@
 package dev.lockstep.report;
 
+import com.google.common.base.Strings;
 import dev.lockstep.control.Decision;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Renders throughput over time as a sparkline, with the changes of controllers and the fault windows below it. */
 final class Timeline {
@@ -18,54 +22,105 @@ final class Timeline {
     /** The maximum number of faults listed individually. */
     static final int MAX_FAULTS = 20;
 
+    /** What marks the start of a fault below the sparkline, and its row. */
+    private static final String MARKS = "123456789abcdefghijk";
+
+    /** The outages are aligned, unless a fault has a longer description. */
+    private static final int MAX_FAULT_WIDTH = 70;
+
     private final int seconds;
     private final int secondsPerColumn;
     private final int columns;
     private final ThroughputBars bars;
     private final List<Decision> decisions;
+    private final List<FaultImpact> impacts;
 
     Timeline(RunResult result) {
-        this(ThroughputBars.of(result), result.decisions());
+        this(ThroughputBars.of(result), result.decisions(), FaultRows.ofImpacts(result.faultImpacts()));
     }
 
-    Timeline(ThroughputBars bars, List<Decision> decisions) {
+    Timeline(ThroughputBars bars, List<Decision> decisions, List<FaultImpact> impacts) {
         this.seconds = bars.seconds();
         this.secondsPerColumn = Math.max(1, (seconds + COLUMNS - 1) / COLUMNS);
         this.columns = (seconds + secondsPerColumn - 1) / secondsPerColumn;
         this.bars = bars;
         this.decisions = decisions;
+        this.impacts = impacts;
     }
 
-    /** Returns the lines of the timeline. */
+    /** Returns the {@link #chart} and the {@link #faults}. */
     List<String> lines(List<FaultWindow> planned) {
-        List<FaultWindow> faults = FaultRows.of(planned);
+        return Stream.concat(chart(planned).stream(), faults(planned).stream()).toList();
+    }
+
+    /** Returns the {@link #rows}, and a line that counts the other faults. */
+    List<String> faults(List<FaultWindow> planned) {
+        List<String> rows = new ArrayList<>(rows(planned));
+        rows.addAll(omitted(FaultRows.of(planned).size(), rows.size()));
+        return rows;
+    }
+
+    /** Returns the line that counts the faults without a row, if there are any. */
+    static List<String> omitted(int faults, int rows) {
+        return faults == rows
+                ? List.of()
+                : List.of("  and " + ReportNumbers.counted(faults - rows, rows == 0 ? "fault" : "more fault"));
+    }
+
+    private static List<FaultWindow> inOrder(List<FaultWindow> planned) {
+        return FaultRows.of(planned).stream()
+                .sorted(Comparator.comparingDouble(FaultWindow::fromSeconds))
+                .toList();
+    }
+
+    /** Returns the sparkline, its axis, the windows of the faults and the changes of controllers. */
+    List<String> chart(List<FaultWindow> planned) {
+        List<FaultWindow> faults = inOrder(planned);
         List<String> lines = new ArrayList<>(bars.lines(secondsPerColumn));
         lines.add("  " + axis());
+        if (!faults.isEmpty() && columns > 0) {
+            lines.add("  " + windows(faults) + "  faults");
+        }
         lines.addAll(changes());
-        for (FaultWindow fault : faults.subList(0, Math.min(MAX_FAULTS, faults.size()))) {
-            lines.add("  " + window(List.of(fault)) + "  " + fault.fault());
-        }
-        if (faults.size() > MAX_FAULTS) {
-            lines.add("  and " + ReportNumbers.integer(faults.size() - MAX_FAULTS) + " more faults");
-        }
         return lines;
     }
 
-    /** Returns the timeline for a small screen. Faults that do not get a row of their own share the last one. */
-    List<String> within(List<FaultWindow> planned, int maxLines, int width) {
-        List<FaultWindow> faults = FaultRows.of(planned);
-        List<String> lines = lines(List.of());
-        int room = maxLines - lines.size();
-        int named = faults.size() <= room ? faults.size() : Math.max(0, room - 1);
-        for (FaultWindow fault : faults.subList(0, named)) {
-            lines.add(RunSummary.truncated("  " + window(List.of(fault)) + "  " + fault.fault(), width));
+    /** Returns a row for each of the first faults, with the longest outage until the next one if that was measured. */
+    List<String> rows(List<FaultWindow> planned) {
+        List<FaultWindow> faults = inOrder(planned);
+        List<FaultWindow> listed = faults.subList(0, Math.min(MAX_FAULTS, faults.size()));
+        int width =
+                listed.stream().mapToInt(fault -> fault.fault().length()).max().orElse(0);
+        Map<Integer, Character> marks = marks(faults);
+        List<String> rows = new ArrayList<>();
+        for (FaultWindow fault : listed) {
+            String text = Strings.padEnd(fault.fault(), Math.min(width, MAX_FAULT_WIDTH), ' ');
+            rows.add(("  " + marks.get(column(fault)) + "  " + text + "  " + outage(fault)).stripTrailing());
         }
-        List<FaultWindow> rest = faults.subList(named, faults.size());
-        if (!rest.isEmpty()) {
-            lines.add("  " + window(rest) + "  "
-                    + ReportNumbers.counted(rest.size(), named == 0 ? "fault" : "more fault"));
-        }
-        return lines;
+        return rows;
+    }
+
+    private String outage(FaultWindow fault) {
+        return impacts.stream()
+                .filter(impact -> impact.fault().equals(fault.fault()))
+                .findFirst()
+                .map(impact -> impact.outageSeconds() == 0 && !impact.outageOpen()
+                        ? "no outage"
+                        : "down " + RunReport.outage(impact) + " s")
+                .orElse("");
+    }
+
+    /** Returns the marks of the listed faults by column. Faults that begin in the same column share one. */
+    private Map<Integer, Character> marks(List<FaultWindow> faults) {
+        Map<Integer, Character> marks = new LinkedHashMap<>();
+        faults.stream()
+                .limit(MAX_FAULTS)
+                .forEach(fault -> marks.putIfAbsent(column(fault), MARKS.charAt(marks.size())));
+        return marks;
+    }
+
+    private int column(FaultWindow fault) {
+        return Math.min(columns - 1, (int) (fault.fromSeconds() / secondsPerColumn));
     }
 
     private List<String> changes() {
@@ -78,7 +133,7 @@ final class Timeline {
             }
         }
         List<String> lines = new ArrayList<>();
-        rows.forEach((name, row) -> lines.add("  " + new String(row) + "  " + RunSummary.truncated(name, 30)));
+        rows.forEach((name, row) -> lines.add("  " + new String(row) + "  " + name));
         return lines;
     }
 
@@ -88,13 +143,13 @@ final class Timeline {
         return "0s" + " ".repeat(Math.max(1, columns - 2 - end.length())) + end;
     }
 
-    private String window(List<FaultWindow> faults) {
+    private String windows(List<FaultWindow> faults) {
         char[] line = "·".repeat(columns).toCharArray();
         for (FaultWindow fault : faults) {
-            int from = (int) (fault.fromSeconds() / secondsPerColumn);
-            int until = Math.max(from + 1, (int) Math.ceil(fault.untilSeconds() / secondsPerColumn));
-            Arrays.fill(line, Math.min(from, columns), Math.min(until, columns), '━');
+            int until = Math.max(column(fault) + 1, (int) Math.ceil(fault.untilSeconds() / secondsPerColumn));
+            Arrays.fill(line, column(fault), Math.min(until, columns), '━');
         }
+        marks(faults).forEach((column, mark) -> line[column] = mark);
         return new String(line);
     }
 }

@@ -14,19 +14,7 @@ final class UndecidedText {
     /** The most parts of one check that are listed for a run, which may have thousands of groups. */
     private static final int MAX_PARTS = 5;
 
-    private static final int LEADING_LINES = 3;
-
     private UndecidedText() {}
-
-    /** Returns the first lines about undecided checks for a summary, and counts the rest. */
-    static List<String> first(List<String> lines) {
-        if (lines.size() <= LEADING_LINES + 1) {
-            return lines;
-        }
-        List<String> first = new ArrayList<>(lines.subList(0, LEADING_LINES));
-        first.add("and " + (lines.size() - LEADING_LINES) + " more lines on undecided checks in the full output");
-        return first;
-    }
 
     /** Describes the undecided checks of one run: a line for each of the first parts of a check, and one for the rest. */
     static List<String> lines(List<Undecided> checks) {

@@ -26,7 +26,11 @@ final class Wrapping {
     /** Breaks a line between words, or within one that fills a line. Later lines are indented past its label. */
     static List<String> of(String line) {
         Matcher label = LABEL.matcher(line);
-        int indent = label.lookingAt() ? Math.min(label.end(), LABEL_WIDTH) : 2;
+        return of(line, label.lookingAt() ? Math.min(label.end(), LABEL_WIDTH) : 2);
+    }
+
+    /** Like {@link #of(String)}, with the indentation of the later lines. */
+    static List<String> of(String line, int indent) {
         List<String> lines = new ArrayList<>();
         String rest = line.replaceAll("\\R\\s*|\\t", " ").stripTrailing();
         while (rest.length() > WIDTH) {

@@ -41,7 +41,7 @@ public final class StudyRunner {
                         .commands(SweepLines.replay(
                                 first.getValue(),
                                 arguments -> entry.command(first.getKey().cell().scenario(), arguments))));
-        log.worstRuns().forEach(run -> outcome.summary().commands(List.of("repeat   " + repeat(run, log.capsules()))));
+        outcome.repeating(log, run -> repeat(run, log.capsules()));
         outcome.with(log)
                 .revisions(scenarios.stream().map(Scenario::effectiveRevision).toList());
         entry.end(plan, outcome);

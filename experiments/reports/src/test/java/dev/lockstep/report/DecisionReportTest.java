@@ -46,7 +46,7 @@ class DecisionReportTest {
 
     @Test
     void theSummaryHasTheFinalValues() {
-        assertThat(RunSummary.of(result, 30, true).lines())
+        assertThat(Summary.linesOf(out -> RunReport.printSummary(result, out)))
                 .anyMatch(line -> line.endsWith("29 decisions; at the end replication.maxBatchEntries=29"));
     }
 

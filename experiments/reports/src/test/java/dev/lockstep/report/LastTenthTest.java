@@ -38,7 +38,9 @@ class LastTenthTest {
     }
 
     private static String line(RunResult result, RunDetails details) {
-        return Summary.linesOf(out -> RunReport.printTables(result, details, out)).stream()
+        return Summary.linesOf(
+                        out -> new RunSummary(null, result, details).content().print(out))
+                .stream()
                 .filter(line -> line.startsWith("last tenth"))
                 .findFirst()
                 .orElseThrow();

@@ -27,13 +27,14 @@ class MachineReportTest {
     private static final RunResult RESULT = Runner.run(SCENARIO, 1);
 
     @Test
-    void theSummaryListsTheBusiestMachinesWithinItsLineLimit() {
-        List<String> lines = RunSummary.of(RESULT, 24, true).lines();
+    void theSummaryHasTheGroupsAndTheImbalanceAndTheDetailsHaveTheBusiestMachines() {
+        List<String> lines = Summary.linesOf(out -> RunReport.printSummary(RESULT, out));
 
-        assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
-        assertThat(String.join("\n", lines))
-                .containsSubsequence(
-                        "up to 1 unavailable at once", "imbalance    leaders", "busiest of 20", "machine ");
+        assertThat(lines).hasSizeLessThanOrEqualTo(30).allMatch(line -> line.length() <= 100);
+        assertThat(String.join("\n", lines)).containsSubsequence("up to 1 unavailable at once", "imbalance    leaders");
+        assertThat(String.join("\n", Summary.linesOf(out -> RunReport.print(RESULT, out))))
+                .containsOnlyOnce("up to 1 unavailable at once")
+                .containsSubsequence("busiest of 20", "machine ");
     }
 
     @Test

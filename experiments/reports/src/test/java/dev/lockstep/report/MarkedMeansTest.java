@@ -106,7 +106,9 @@ class MarkedMeansTest {
         assertThat(report.measures().get("latencyP99Millis").lowerBounds())
                 .contains("mean", "p50", "max")
                 .doesNotContain("min");
-        assertThat(report.table(report.byImportance()).toString()).containsPattern("latencyP99Millis +above");
+        assertThat(String.join("\n", Summary.linesOf(report::print)))
+                .containsPattern("p99 latency \\(ms\\) +above")
+                .containsPattern("latencyP99Millis +above");
     }
 
     private static String json(ExperimentResult result) {

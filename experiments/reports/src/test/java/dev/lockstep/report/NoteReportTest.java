@@ -126,7 +126,7 @@ class NoteReportTest {
         RunResult result = Runner.run(Scenario.fromYaml("{protocol: pbft, " + WAN + "}"), 1);
 
         assertThat(Summary.linesOf(out -> RunReport.printSummary(result, out)))
-                .contains("leader       in us-east-1")
+                .contains("note: the leader was in us-east-1")
                 .noneMatch(line -> line.contains("--"));
     }
 

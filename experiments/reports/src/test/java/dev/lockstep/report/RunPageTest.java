@@ -7,6 +7,7 @@ import dev.lockstep.page.Band;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.Folded;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Page;
@@ -16,6 +17,7 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -39,7 +41,7 @@ class RunPageTest {
     void theVerdictHeadlinesAndChartsPrecedeAllTables() {
         Page page = page(Thresholds.none());
 
-        assertThat(opening(page).filter(block -> !(block instanceof Prose)))
+        assertThat(opening(page).filter(block -> !(block instanceof Prose || block instanceof Folded)))
                 .hasExactlyElementsOfTypes(Verdict.class, Headlines.class, Multiples.class);
         assertThat(first(page, Headlines.class).items())
                 .extracting(Headlines.Item::label)
@@ -68,8 +70,7 @@ class RunPageTest {
                 Thresholds.parse("threshold", List.of("latency.p50<1us", "latency.p50<1h"), MetricRegistry.common());
         thresholds.add(RESULT, "with seed 1");
 
-        assertThat(first(page(thresholds), Verdict.class))
-                .isEqualTo(new Verdict(Tone.BAD, "a threshold was crossed: latency.p50<1us"));
+        assertThat(first(page(thresholds), Verdict.class)).isEqualTo(new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED"));
     }
 
     @Test
@@ -78,7 +79,7 @@ class RunPageTest {
                 "{protocol: swim, nodes: 4, clients: 0, duration: 30s, faults: [crash: {node: 1, at: 5s}]}");
         Page page = RunPage.of(swim, Runner.run(swim, 1), Thresholds.none(), "");
 
-        assertThat(first(page, Headlines.class).items()).startsWith(new Headlines.Item("crashes detected", "1", ""));
+        assertThat(first(page, Headlines.class).items()).startsWith(new Headlines.Item("crashes undetected", "0", ""));
         assertThat(first(page, Table.class).rows()).containsExactly(List.of(Cell.of("crash node 1 at 5s")));
     }
 
@@ -86,21 +87,24 @@ class RunPageTest {
     void trialsOpenWithTheirMeansAndTheChartsOfOneTrial() {
         TrialsReport trials =
                 TrialsReport.of(null, List.of(RESULT, RESULT), new TreeMap<>(Map.of("rounds", new double[] {1, 4})));
-        Page page = TrialsPage.of(STALLED, trials, null, RESULT, Thresholds.none(), "");
+        Page page = new TrialsSummary(STALLED, trials, List.of(RESULT, RESULT))
+                .alone(Thresholds.none())
+                .page("");
 
-        assertThat(first(page, Headlines.class).items())
-                .startsWith(new Headlines.Item("rounds", "2.5", "mean of 2 trials; range 1 to 4"));
+        assertThat(first(page, Table.class).rows().get(0))
+                .extracting(Cell::text)
+                .containsExactly("rounds", "2 (0 to 22)", "1", "2.5", "4");
         assertThat(first(page, Multiples.class)).isEqualTo(first(page(Thresholds.none()), Multiples.class));
     }
 
     @Test
     void anExperimentOpensWithTheVerdictOnAllItsRuns() {
-        CheckSummary oneFailed = CheckSummary.ofCounts(3, 1, 0);
+        RunLog oneFailed = RunLog.of(CheckSummary.ofCounts(3, 1, 0));
 
         assertThat(Stream.of(
-                        ExperimentPage.of(STALLED, 1, List.of(), oneFailed, Thresholds.none(), ""),
-                        ExperimentPage.extend(page(Thresholds.none()), List.of(), oneFailed, 1)))
-                .extracting(page -> first(page, Verdict.class))
+                        ExperimentReport.outcome(STALLED, null, oneFailed),
+                        ExperimentReport.outcome(STALLED, new RunSummary(STALLED, RESULT, RunDetails.NONE), oneFailed)))
+                .extracting(outcome -> first(outcome.page(""), Verdict.class))
                 .containsOnly(new Verdict(Tone.BAD, "A CHECK FAILED in 1 of 3 runs"));
     }
 

@@ -20,9 +20,8 @@ class RunReportTest {
         assertThat(RunReport.latency(result).toString())
                 .contains(ReportNumbers.NONE)
                 .doesNotContain("0.00");
-        assertThat(RunSentences.availability(result).orElseThrow())
-                .startsWith("0.000 % served within 1s")
-                .doesNotContain("start-up");
+        assertThat(RunSentences.availability(result).orElseThrow()).startsWith("0.000 % served within 1s");
+        assertThat(RunSentences.service(result).toString()).doesNotContain("start-up");
     }
 
     @Test

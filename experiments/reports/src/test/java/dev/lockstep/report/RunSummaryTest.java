@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NotEnabled;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.threshold.Thresholds;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -27,16 +29,15 @@ class RunSummaryTest {
 
         assertThat(summary(run("{protocol: raft, nodes: 3, clients: 1, duration: 6s, faults: [" + faults + "]}")))
                 .containsSubsequence(
-                        "had no effect",
                         "latency      p50 ",
                         "throughput ",
                         "availability ",
                         "operations invoked",
-                        "━",
+                        "  1  crash node 2 at 100ms",
                         "more faults",
-                        "fingerprint  ",
-                        "--verbose",
-                        "--report");
+                        "had no effect",
+                        "more, shown by --verbose",
+                        "fingerprint  ");
     }
 
     @Test
@@ -52,86 +53,82 @@ class RunSummaryTest {
         RunResult result = run(
                 "{protocol: echo, clients: 1, duration: 1h, workload: {openLoop: {rate: 0.025, arrivals: CONSTANT}}}");
 
-        assertThat(summary(result)).contains("0.025 successful operations/s");
-        assertThat(RunSentences.outcomes(result).get(0)).endsWith("; 0.025 ok per second");
+        assertThat(summary(result)).contains("throughput   0.02474 op/s");
     }
 
     @Test
     void aRunWithoutClientsShowsTheMetricsOfTheProtocol() {
         assertThat(summary(run("{protocol: raft, nodes: 3, clients: 0, duration: 2s}")))
-                .contains("no client operations", "metrics      ");
+                .containsSubsequence("no client operations", " metric ", " value");
     }
 
     @Test
-    void aFailedRunShowsItsViolation() {
-        assertThat(summary(run("{protocol: echo, duration: 2s, options: {breakAfter: 5}}")))
-                .startsWith("\nA CHECK FAILED\nviolation of ");
+    void aViolationIsWholeAndReplacesTheMetricsWhichTheDetailsStillHave() {
+        RunResult result = run("{protocol: echo, duration: 2s, options: {breakAfter: 5}}");
+
+        assertThat(summary(result))
+                .startsWith("A CHECK FAILED\nviolation of ")
+                .containsIgnoringWhitespaces(result.violations().get(0).text())
+                .contains("operations invoked")
+                .doesNotContain("latency");
+        assertThat(Summary.linesOf(out -> RunReport.print(result, out)))
+                .anyMatch(line -> line.startsWith("latency      "))
+                .endsWith("A CHECK FAILED");
     }
 
     @Test
-    void trialsShowInHowManyRunsACheckFailed() {
-        TrialsReport trials = TrialsReport.of(
-                null,
-                List.of(run("{protocol: echo, duration: 2s}"), run("{protocol: echo, options: {breakAfter: 5}}")),
-                new TreeMap<>());
+    void aFaultHasItsOutageInItsRow() {
+        assertThat(summary(run("{protocol: raft, nodes: 3, clients: 1, duration: 9s, workload: {openLoop: {rate: 50}},"
+                        + " faults: [pause: {node: follower, at: 3s, lasts: 1ms}, crash: {node: leader, at: 5s}]}")))
+                .containsPattern("  1  pause node .* no outage\n  2  crash node . at 5s +down [12]\\.\\d+ s\n");
+    }
 
-        for (int limit = 16; limit <= 35; limit++) {
-            assertThat(RunSummary.of(trials, null, limit, true).lines())
-                    .hasSizeLessThanOrEqualTo(limit)
-                    .startsWith("", "A CHECK FAILED")
-                    .contains("failed       answer-limit (1 of 2 runs)")
-                    .allMatch(line -> line.length() <= 100);
-        }
-        assertThat(RunSummary.of(trials, null, 30, true).lines()).anyMatch(line -> line.contains("latencyP99Millis"));
+    @Test
+    void aFailedRunThatTheLogLacksIsNotReportedAsPassed() {
+        Scenario scenario = Scenario.fromYaml("{protocol: echo, duration: 2s, options: {breakAfter: 5}}");
+        RunSummary failed = new RunSummary(scenario, Runner.run(scenario, 1), RunDetails.NONE);
+
+        assertThat(ExperimentReport.outcome(scenario, failed, RunLog.of(CheckSummary.ofCounts(2, 0, 0)))
+                        .status())
+                .isEqualTo(Outcome.Status.FAILED);
     }
 
     @Test
     void theWorstVerdictComesFirst() {
-        Summary checks = new Summary().verdict(new Verdict(Tone.WARNING, "undecided"));
-        Summary command = new Summary().verdict(new Verdict(Tone.GOOD, "no case is worse"));
+        Summary summary = new Summary()
+                .verdict(new Verdict(Tone.GOOD, "no case is worse"))
+                .verdict(new Verdict(Tone.WARNING, "undecided"));
 
-        assertThat(checks.with(command).lines()).containsExactly("", "undecided", "no case is worse");
-    }
-
-    @Test
-    void manyLinesOnUndecidedChecksAreCounted() {
-        assertThat(UndecidedText.first(List.of("a", "b", "c", "d", "e")))
-                .containsExactly("a", "b", "c", "and 2 more lines on undecided checks in the full output");
+        assertThat(summary.lines(Summary.Layout.LEADING, "")).containsExactly("undecided", "no case is worse");
     }
 
     @Test
     void aNoteContinuesBelowItsText() {
-        assertThat(RunSummary.fit("note: " + "word ".repeat(20), 2)).endsWith("      word");
+        assertThat(Wrapping.of("note: " + "word ".repeat(20))).endsWith("      word");
     }
 
     @Test
-    void textWithLineBreaksOrWithoutSpacesIsFitted() {
-        assertThat(RunSummary.fit("a\n\tb", 1)).containsExactly("a b");
-        assertThat(RunSummary.fit("x".repeat(500), 2))
-                .containsExactly("x".repeat(100), " ".repeat(13) + "x".repeat(83) + " ...");
+    void textWithLineBreaksOrWithoutSpacesIsWrapped() {
+        assertThat(Wrapping.of("a\n\tb")).containsExactly("a b");
+        assertThat(Wrapping.of("x".repeat(150))).containsExactly("x".repeat(100), "  " + "x".repeat(50));
     }
 
     private static RunResult run(String yaml) {
         return Runner.run(Scenario.fromYaml(yaml), 1);
     }
 
-    /** Checks the size and the outcomes at every limit, and returns the summary of the usual size. */
+    /** Returns the summary on a terminal, after checking its size. */
     private static String summary(RunResult result) {
-        for (int limit = 16; limit <= 35; limit++) {
-            List<String> lines = RunSummary.of(result, limit, true).lines();
-            assertThat(lines)
-                    .hasSizeLessThanOrEqualTo(limit)
-                    .allMatch(line -> line.length() <= 100 && !line.contains("\n"));
-            result.checks()
-                    .forEach(check -> assertThat(lines)
-                            .anyMatch(line -> line.startsWith(
-                                    NotEnabled.includes(check.reason())
-                                            ? "not enabled"
-                                            : check.status().text())));
-        }
-        String text = String.join("\n", RunSummary.of(result, 30, true).lines());
+        List<String> lines = new RunSummary(null, result, RunDetails.NONE)
+                .alone(Thresholds.none())
+                .summary()
+                .lines(Summary.Layout.TERMINAL, "--verbose");
 
-        result.checks().forEach(check -> assertThat(text).contains(check.name()));
+        assertThat(lines).hasSizeLessThanOrEqualTo(28).allMatch(line -> line.length() <= 100 && !line.contains("\n"));
+        String text = String.join("\n", lines);
+        result.checks().stream()
+                .filter(check -> result.held() && !NotEnabled.includes(check.reason()))
+                .forEach(check -> assertThat(text).contains(check.name()));
         return text;
     }
 }

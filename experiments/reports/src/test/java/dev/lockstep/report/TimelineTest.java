@@ -16,7 +16,9 @@ class TimelineTest {
 
     private static Timeline timeline(List<Long> perSecond) {
         return new Timeline(
-                new ThroughputBars(perSecond, Integer.MAX_VALUE, perSecond.size(), second -> true), List.of());
+                new ThroughputBars(perSecond, Integer.MAX_VALUE, perSecond.size(), second -> true),
+                List.of(),
+                List.of());
     }
 
     private static List<String> linesOf(String fields) {
@@ -112,10 +114,9 @@ class TimelineTest {
 
     @Test
     void theWindowOfAFaultStandsBelowItsSeconds() {
-        String line = timeline(Collections.nCopies(10, 1L))
-                .lines(List.of(new FaultWindow("heal at 2s", 2, 4.5)))
-                .get(3);
-        assertThat(line).isEqualTo("  ··━━━·····  heal at 2s");
+        assertThat(timeline(Collections.nCopies(10, 1L))
+                        .lines(List.of(new FaultWindow("pause at 7s", 7, 9), new FaultWindow("heal at 2s", 2, 4.5))))
+                .endsWith("  ··1━━··2━·  faults", "  1  heal at 2s", "  2  pause at 7s");
     }
 
     @Test
@@ -123,16 +124,16 @@ class TimelineTest {
         String line = timeline(Collections.nCopies(4, 1L))
                 .lines(List.of(new FaultWindow("restart node 1 at 1s", 1, 1)))
                 .get(3);
-        assertThat(line).isEqualTo("  ·━··  restart node 1 at 1s");
+        assertThat(line).isEqualTo("  ·1··  faults");
     }
 
     @Test
     void ofManyFaultsTheFirstOnesAreNamedAndTheRestCounted() {
         FaultWindow fault = new FaultWindow("restart node 1 at 1s", 1, 1);
         Timeline timeline = timeline(Collections.nCopies(4, 1L));
-        assertThat(timeline.lines(Collections.nCopies(20, fault))).hasSize(3 + 20);
+        assertThat(timeline.lines(Collections.nCopies(20, fault))).hasSize(4 + 20);
         assertThat(timeline.lines(Collections.nCopies(1_021, fault)))
-                .hasSize(3 + 21)
+                .hasSize(4 + 21)
                 .endsWith("  and 1,001 more faults");
     }
 

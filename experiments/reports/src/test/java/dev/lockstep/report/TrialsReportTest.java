@@ -6,6 +6,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -52,11 +53,16 @@ class TrialsReportTest {
         List<String> lines = print(TrialsReport.of(null, results, new TreeMap<>(measured)));
         List<String> names = lines.stream()
                 .map(line -> line.strip().split(" ")[0])
-                .filter(name -> name.matches("availability|latency.*|operationsSucceeded|measured"))
+                .filter(name -> name.matches("availability|latency.*|operations(PerSecond|Succeeded)|measured"))
                 .toList();
         assertThat(names)
                 .containsExactly(
-                        "availability", "latencyP50Millis", "latencyP99Millis", "operationsSucceeded", "measured");
+                        "availability",
+                        "latencyP50Millis",
+                        "latencyP99Millis",
+                        "operationsPerSecond",
+                        "operationsSucceeded",
+                        "measured");
         assertThat(lines)
                 .anySatisfy(line ->
                         assertThat(line.strip().split(" +")).containsExactly("measured", "aMeasure", "bMeasure"))
@@ -64,6 +70,23 @@ class TrialsReportTest {
                 .anySatisfy(line -> assertThat(line.strip().split(" +")).containsExactly("mean", "2.167", "2"))
                 .anySatisfy(line -> assertThat(line.strip().split(" +")).containsExactly("p99.9", "3.500", "2"));
         assertThat(lines.get(lines.size() - 1)).isEqualTo("all checks held in all trials");
+    }
+
+    @Test
+    void theSummaryIsATableOfTheHeadlineMetricsWithTheirMarks() {
+        String yaml = "{protocol: raft, nodes: 3, clients: 1, duration: 6s, workload: {openLoop: {rate: 20}},"
+                + " network: {topology: {regions: {names: [us-east-1, us-west-2, eu-west-1]}}}}";
+        Scenario scenario = Scenario.fromYaml(yaml);
+        List<RunResult> results = List.of(Runner.run(scenario, 1), Runner.run(scenario, 2));
+
+        List<String> lines = new TrialsSummary(scenario, TrialsReport.of(null, results, new TreeMap<>()), results)
+                .alone(Thresholds.none())
+                .summary()
+                .lines(Summary.Layout.TERMINAL, "--verbose");
+
+        assertThat(String.join("\n", lines))
+                .contains("throughput (op/s)", "p99 latency (ms)", "* unreliable interval: the value depends on the")
+                .doesNotContain("catch");
     }
 
     @Test

@@ -203,7 +203,10 @@ public final class StateRecorder {
                             node,
                             section,
                             name,
-                            value == null ? null : ContentText.of(name, value, ContentText.MAX_LENGTH, digests),
+                            value == null
+                                    ? null
+                                    : StorageState.indexOf(name, value)
+                                            + ContentText.of(name, value, ContentText.MAX_LENGTH, digests),
                             isExact && !scrolled.contains(name),
                             value == null || section != Section.STORAGE ? 0 : tagger.tags(name, value, false));
                 }

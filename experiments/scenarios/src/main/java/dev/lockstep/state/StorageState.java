@@ -3,6 +3,7 @@ package dev.lockstep.state;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
 import dev.lockstep.machine.SimulatedStorage;
+import dev.lockstep.node.IndexedRecord;
 import dev.lockstep.node.Storage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -47,13 +48,25 @@ public record StorageState(Map<String, Object> written, Map<String, Object> sync
 
     /** Reads one item by its name, in which {@code cell} is optional. Returns null if there is none. */
     public static @Nullable Object item(Storage storage, String name) {
-        Long position = name.startsWith("log[") && name.endsWith("]")
-                ? Longs.tryParse(name.substring("log[".length(), name.length() - 1))
-                : null;
+        Long position = position(name);
         if (position == null) {
             return storage.get(name.replaceFirst("^cell ", ""), Object.class);
         }
         return position >= storage.firstPosition() && position < storage.endPosition() ? storage.read(position) : null;
+    }
+
+    /** Returns what precedes the text of an item: the index of an {@link IndexedRecord}, and otherwise nothing. */
+    public static String indexOf(String name, @Nullable Object item) {
+        Long position = position(name);
+        return position != null && item instanceof IndexedRecord record
+                ? "index " + record.indexAt(position) + " "
+                : "";
+    }
+
+    private static @Nullable Long position(String name) {
+        return name.startsWith("log[") && name.endsWith("]")
+                ? Longs.tryParse(name.substring("log[".length(), name.length() - 1))
+                : null;
     }
 
     static String recordName(long position) {

@@ -21,7 +21,7 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Sequel;
-import dev.lockstep.report.Summary;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
@@ -177,9 +177,9 @@ public final class ExploreCommand extends Subcommand {
             }
             session.printJson(json);
         } else {
-            Summary lead = report.lead(CommandLines::replay, sequel, unavailable);
-            plan.exclusions().ifPresent(excluded -> lead.results(List.of("excluded     " + excluded)));
-            session.printText(lead, text -> report.print(text, CommandLines::replay, sequel, unavailable));
+            Outcome outcome = report.outcome(CommandLines::replay, sequel, unavailable);
+            plan.exclusions().ifPresent(excluded -> outcome.summary().answer(List.of("excluded     " + excluded)));
+            session.print(outcome);
         }
         if (session.isInterrupted()) {
             session.reportUnfinished();

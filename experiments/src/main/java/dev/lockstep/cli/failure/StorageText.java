@@ -35,7 +35,10 @@ final class StorageText {
     static String line(Debugger debugger, StorageState storage, String name) {
         Object written = storage.written().get(name);
         Object synced = storage.synced().get(name);
-        String item = name + (written == null ? " is removed" : " = " + debugger.text(written));
+        String item = name
+                + (written == null
+                        ? " is removed"
+                        : " = " + StorageState.indexOf(name, written) + debugger.text(written));
         if (storage.isSynced(name)) {
             return "synced    " + item;
         }

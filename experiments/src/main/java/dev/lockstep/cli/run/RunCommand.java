@@ -1,5 +1,6 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
@@ -11,7 +12,6 @@ import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.Watchable;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.Scenario;
@@ -147,9 +147,8 @@ public final class RunCommand extends Subcommand implements Watchable {
         if (parallel != null) {
             experiment.parallel(parallel);
         }
-        if (session.layout() != Summary.Layout.LEADING) {
-            experiment.summarize(session.reportFiles().size() + picture.files().size());
-        }
+        experiment.repeatedBy(
+                seed -> CommandLines.run(scenario, assignments, seed) + (entry.trials() > 1 ? " --trials 1" : ""));
         if (compilers != null) {
             experiment.chooseCompilers(compilers);
         }

@@ -7,22 +7,23 @@ import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.page.Page;
-import dev.lockstep.report.ExperimentPage;
+import dev.lockstep.report.ExperimentReport;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.NoteReport;
 import dev.lockstep.report.NoteText;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RunDetails;
-import dev.lockstep.report.RunPage;
 import dev.lockstep.report.RunReport;
+import dev.lockstep.report.RunSummary;
+import dev.lockstep.report.SetUpText;
+import dev.lockstep.report.ShownResult;
 import dev.lockstep.report.Summary;
-import dev.lockstep.report.TrialsPage;
 import dev.lockstep.report.TrialsReport;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.report.TrialsSummary;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.KnownFailure;
-import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -30,7 +31,6 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.Trial;
-import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
@@ -45,6 +45,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,14 +63,13 @@ final class TerminalSession implements ExperimentSession {
     private final Thresholds thresholds;
     private final AlertLines alerts;
     private final ExperimentOutput output;
-    private final NoteCounts noteCounts = new NoteCounts();
-    private final NoteReport notes = new NoteReport(noteCounts);
-    private CheckSummary checks = CheckSummary.EMPTY;
-    private @Nullable RunResult shown;
-    private @Nullable TrialsReport shownTrials;
+    private final RunLog log;
 
-    /** The trial that a page plots over time: the first that failed, or else the first. */
-    private @Nullable RunResult plottedTrial;
+    /** The latest result that the experiment has reported. */
+    private @Nullable ShownResult shown;
+
+    private String interruption = "";
+    private LongFunction<String> repetition = seed -> "--seed " + seed;
 
     /** The details of the latest run, and that run's fingerprint. */
     private RunDetails details = RunDetails.NONE;
@@ -96,12 +96,13 @@ final class TerminalSession implements ExperimentSession {
         this.artifacts = artifacts;
         this.thresholds = thresholds;
         this.alerts = new AlertLines(session);
+        this.log = new RunLog(List.of()).evaluating(thresholds);
         this.output = new ExperimentOutput(session);
     }
 
-    /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
-    void summarize(int trailingLines) {
-        output.summarize(trailingLines);
+    /** Sets the command that repeats the run with a seed. */
+    void repeatedBy(LongFunction<String> command) {
+        repetition = command;
     }
 
     /** Sets the number of threads, for trials or for one long run. */
@@ -116,14 +117,18 @@ final class TerminalSession implements ExperimentSession {
     }
 
     void printHeading() {
-        output.printHeading("seed " + seed() + "   scenario " + scenario.name());
         session.runs(scenario);
-        if (seeds.count() == 1) {
-            output.printNotes(scenario);
-        }
+        withSetUp(new Summary()).setUpLines(session.layout()).forEach(session::status);
+    }
+
+    private Summary withSetUp(Summary summary) {
+        summary.setUp(SetUpText.of(scenario.name(), List.of(scenario), seeds));
         if (parameters != null) {
-            output.printHeading("experiment " + LockstepMapper.json().write(parameters));
+            // a space before each field lets a screen break the line there
+            summary.setUp(
+                    "experiment " + LockstepMapper.json().write(parameters).replaceAll(",(\"\\w+\":)", ", $1"));
         }
+        return summary;
     }
 
     @Override
@@ -152,11 +157,6 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public long seedOfTrial(int index) {
         return index < seeds.count() ? seeds.at(index) : seeds.others().at(0) + (index - seeds.count());
-    }
-
-    /** Returns the seeds as text if the first seed and the number of trials do not imply them. */
-    private @Nullable String listedSeeds() {
-        return seeds.text().contains(",") ? seeds.text() : null;
     }
 
     @Override
@@ -192,7 +192,7 @@ final class TerminalSession implements ExperimentSession {
         detailsFingerprint = result.fingerprint();
         if (session.isInterrupted()) {
             artifacts.savePartial(run, result);
-            session.messages().println("interrupted " + RunReport.partial(scenario, result));
+            interruption = "interrupted " + RunReport.partial(scenario, result);
             print(result);
             throw new CancellationException("interrupted");
         }
@@ -201,8 +201,8 @@ final class TerminalSession implements ExperimentSession {
                     .ifPresent(reason -> session.err().println("note: the simulation ran on one thread: " + reason));
         }
         artifacts.saveMain(run, result);
-        count(scenario, result);
-        thresholds.add(result, windows, "with seed " + seed);
+        log.add(scenario, result, windows);
+        output.afterRun();
         return result;
     }
 
@@ -210,12 +210,6 @@ final class TerminalSession implements ExperimentSession {
     private <T> T interruptibly(Supplier<T> simulation) {
         return session.watchingInterrupt(
                 artifacts.folder() == null ? () -> session.expendable(simulation) : simulation);
-    }
-
-    private void count(Scenario ofRun, RunResult result) {
-        checks = checks.plus(result.checks());
-        noteCounts.add("", ofRun, result);
-        output.afterRun();
     }
 
     private RunResult execute(Run run, ProgressListener listener) {
@@ -254,19 +248,16 @@ final class TerminalSession implements ExperimentSession {
                     FinishedTrial ended = pool.take();
                     session.requireNotAbandoned();
                     results.add(ended.result());
-                    count(ended.run().scenario(), ended.result());
+                    log.add(ended.run().scenario(), ended.result(), ended.windows());
+                    output.afterRun();
                     artifacts.saveTrial(ended.run(), ended.result());
-                    thresholds.add(
-                            ended.result(),
-                            ended.windows(),
-                            "with seed " + ended.result().seed());
                     events += ended.result().events();
                     progress.reached(results.size(), count, events);
                 }
             }
         } catch (CancellationException interrupted) {
             session.requireNotAbandoned();
-            session.messages().println("interrupted after " + results.size() + " of " + count + " trials");
+            interruption = "interrupted after " + results.size() + " of " + count + " trials";
             if (!results.isEmpty()) {
                 printTrials(results, new TreeMap<>());
             }
@@ -294,32 +285,14 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public void print(RunResult result) {
-        output.release();
-        shown = result;
+        boolean isLatest = result.fingerprint().equals(detailsFingerprint);
+        show(new RunSummary(scenario, result, isLatest ? details : RunDetails.NONE));
         if (json) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("notes", NoteText.of(scenario, result));
-            fields.putAll(FaultNotes.fields(noteCounts));
+            fields.putAll(FaultNotes.fields(log.notes()));
             session.printJson(thresholds.inJson(new ExtendedObject(result, fields)));
-        } else {
-            RunDetails ofResult = detailsOf(result);
-            output.hold(new ExperimentOutput.Result(
-                    maxLines -> RunReport.summary(result, maxLines, session.isInteractive()),
-                    () -> RunReport.lead(result),
-                    List.of(),
-                    List.of(),
-                    out -> RunReport.printTables(result, ofResult, out)));
         }
-    }
-
-    /** Returns the notes of all runs. With one seed, the heading has those of the scenario. */
-    private List<String> notesAfterHeading() {
-        List<String> printed = seeds.count() == 1 ? scenario.notes() : List.of();
-        return new NoteReport(noteCounts, note -> !printed.contains(note.subject())).notes();
-    }
-
-    private RunDetails detailsOf(RunResult result) {
-        return result.fingerprint().equals(detailsFingerprint) ? details : RunDetails.NONE;
     }
 
     @Override
@@ -331,48 +304,32 @@ final class TerminalSession implements ExperimentSession {
     public void printTrials(
             List<RunResult> results, SortedMap<String, double[]> measured, SortedMap<String, Long> counts) {
         TrialsReport report = TrialsReport.of(parameters, results, measured, counts);
-        output.release();
-        shownTrials = report;
-        plottedTrial =
-                results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
+        show(new TrialsSummary(scenario, report, results));
         if (json) {
-            String listed = listedSeeds();
-            printJson(listed == null ? report : new ExtendedObject(report, "seeds", listed));
-        } else {
-            output.hold(new ExperimentOutput.Result(
-                    maxLines -> report.summary(listedSeeds(), maxLines, session.isInteractive()),
-                    report::lead,
-                    notes.conditions(),
-                    notesAfterHeading(),
-                    out -> report.printTables(out, listedSeeds())));
+            // the first seed and the number of trials imply consecutive seeds
+            printJson(seeds.text().contains(",") ? new ExtendedObject(report, "seeds", seeds.text()) : report);
+        }
+    }
+
+    private void show(ShownResult result) {
+        output.release();
+        shown = result;
+        if (!json) {
+            output.hold(result);
         }
     }
 
     @Override
     public void printJson(Object value) {
         output.release();
-        session.printJson(thresholds.inJson(notes.inJson(value)));
+        session.printJson(thresholds.inJson(new NoteReport(log.notes()).inJson(value)));
     }
 
-    /**
-     * Returns the experiment's output as a report page.
-     *
-     * @param command the command that reproduces it
-     */
+    /** Returns the experiment's output as a page; {@code command} reproduces it. */
     Page page(String command) {
-        if (shown != null) {
-            Page page = ExperimentPage.extend(
-                    RunPage.of(scenario, shown, detailsOf(shown), thresholds, command), output.blocks(), checks, 1);
-            return checks.runs().total() > 1 ? notes.on(page) : page;
-        }
-        Page page = shownTrials == null
-                ? ExperimentPage.of(scenario, seed(), output.blocks(), checks, thresholds, command)
-                : ExperimentPage.extend(
-                        TrialsPage.of(scenario, shownTrials, listedSeeds(), plottedTrial, thresholds, command),
-                        output.blocks(),
-                        checks,
-                        shownTrials.trials());
-        return notes.on(page);
+        Outcome outcome = outcome(shown);
+        output.blocks().forEach(outcome.summary()::answer);
+        return ExperimentReport.page(outcome, scenario, command);
     }
 
     /** Returns the most recent capsule, which records a property violation if there was one. */
@@ -382,67 +339,41 @@ final class TerminalSession implements ExperimentSession {
 
     /** Prints what is known of an experiment that was interrupted or threw an exception. */
     void abort() {
-        if (json || checks.runs().total() == 0) {
+        if (interruption.isEmpty() && log.checks().runs().total() == 0) {
             output.release();
-        } else if (!output.holdsResult()) {
-            output.release();
-            outcome().print(session.out());
         } else {
-            output.releaseWith(outcome());
+            printOutcome(interruption.isEmpty() ? "the experiment did not finish" : interruption);
         }
-        session.out().flush();
-    }
-
-    private Summary outcome() {
-        return new Summary().thresholds(thresholds).findings(replayLines());
     }
 
     /** Prints the verdict, any failures and the results, and returns the exit code. */
     int finish() {
-        boolean hasOtherRuns =
-                checks.runs().total() > (shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0);
+        return ExitCode.of(printOutcome(""), session);
+    }
+
+    /** Prints the outcome, with the reason why it is incomplete unless that is empty. */
+    private Outcome printOutcome(String unfinished) {
+        Outcome outcome = outcome(json ? shown : output.held());
+        if (!unfinished.isEmpty()) {
+            outcome.interrupted(unfinished);
+        }
         if (json) {
             output.release();
-            if (hasOtherRuns && checks.status() != CheckStatus.PASSED) {
-                printChecks(session.messages());
-            }
-            thresholds.print(session.messages());
-            replayLines().forEach(session.messages()::println);
-        } else if (output.holdsResult() && !hasOtherRuns) {
-            output.releaseWith(outcome());
+            outcome.findings().forEach(session.err()::println);
         } else {
-            printOwnTables(outcome());
+            output.print(outcome);
         }
-        session.messages().flush();
-        return artifacts.capsules().isEmpty() && thresholds.areKept()
-                ? ExitCode.HELD
-                : ExitCode.ofFailure(checks, session);
+        return outcome;
     }
 
-    /** Prints the output of an experiment that does not report its runs as one result. */
-    private void printOwnTables(Summary outcome) {
-        outcome.results(output.take());
-        if (shownTrials == null) {
-            outcome.results(notesAfterHeading());
+    private Outcome outcome(@Nullable ShownResult result) {
+        Outcome outcome = ExperimentReport.outcome(scenario, result, log);
+        Summary summary = withSetUp(outcome.summary());
+        artifacts.capsules().forEach(capsule -> summary.commands(Failures.replayLines(capsule)));
+        if (artifacts.capsules().size() == 1 && shown instanceof RunSummary run) {
+            summary.answer(
+                    run.result().violations().stream().map(KnownFailure::advice).toList());
         }
-        if (checks.runs().total() == 0) {
-            outcome.print(session.out());
-        } else {
-            output.print(Summary.of(checks).with(outcome), this::printChecks);
-        }
-    }
-
-    private void printChecks(PrintStream out) {
-        CheckText.lines(checks).forEach(out::println);
-        out.println(CheckText.verdict(checks, "runs"));
-    }
-
-    private List<String> replayLines() {
-        List<String> lines = new ArrayList<>();
-        artifacts.capsules().forEach(capsule -> lines.addAll(Failures.replayLines(capsule)));
-        if (artifacts.capsules().size() == 1 && shown != null) {
-            shown.violations().forEach(violation -> lines.add(KnownFailure.advice(violation)));
-        }
-        return lines;
+        return outcome.repeating(log, run -> repetition.apply(run.seed()));
     }
 }

@@ -197,10 +197,10 @@ class ExplainCommandTest {
 
         assertThat(execute("run", scenario, "--out", folder.resolve("a").toString()))
                 .isEqualTo(ExitCode.FAILED);
-        assertThat(printed()).startsWith("seed 3 ");
+        assertThat(printed().lines().findFirst().orElseThrow()).endsWith(", seed 3");
         printed.reset();
         execute("run", scenario, "--seed", "1", "--out", folder.resolve("b").toString());
-        assertThat(printed()).startsWith("seed 1 ");
+        assertThat(printed().lines().findFirst().orElseThrow()).endsWith(", seed 1");
     }
 
     private void requireRefused(String reason, String... words) {

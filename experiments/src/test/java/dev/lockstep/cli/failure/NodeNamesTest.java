@@ -75,13 +75,13 @@ final class NodeNamesTest {
         RunResult result =
                 Runner.run(scenario("faults=[pause: {node: 4, at: 1s, lasts: 1s}, restart: {node: 0, at: 1s}]"), 1);
 
-        RunReport.summary(result, 24, true).print(out);
+        RunReport.printSummary(result, out);
         RunReport.print(result, out);
 
         assertThat(printed.toString(UTF_8))
                 .contains("pause worker-1 at 1s", "\"restart store-0 at 1s\" had no effect", " worker-0 ")
                 .contains(
-                        "not enabled  convergence, final-reads, forbidden-log-lines, linearizability, progress, recovery")
+                        "not enabled: convergence, final-reads, forbidden-log-lines, linearizability, progress, recovery")
                 .doesNotContain("operations", "is not set")
                 .doesNotContainPattern(AN_ID);
     }

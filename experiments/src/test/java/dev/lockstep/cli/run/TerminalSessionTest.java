@@ -36,7 +36,7 @@ class TerminalSessionTest {
         }
         session.finish();
 
-        assertThat(text().lines()).startsWith("seed 1: true", "seed 2: true", "", "all checks held in all runs");
+        assertThat(text().lines()).startsWith("seed 1: true", "seed 2: true", "all checks held in all runs");
     }
 
     @Test
@@ -46,7 +46,9 @@ class TerminalSessionTest {
         session.out().println("so far");
         session.abort();
 
-        assertThat(text()).containsSubsequence("A THRESHOLD WAS CROSSED", "all checks held", "so far");
+        assertThat(text())
+                .containsSubsequence(
+                        "A THRESHOLD WAS CROSSED", "did not finish", "all checks held", "repeat   ", "so far");
     }
 
     private TerminalSession session(String... thresholds) {

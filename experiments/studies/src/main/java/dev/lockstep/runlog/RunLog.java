@@ -18,6 +18,7 @@ import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.sweep.UndecidedRun;
 import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.threshold.WindowWatch;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,6 +85,13 @@ public final class RunLog {
         return log;
     }
 
+    /** Returns a log that has only the checks of some runs. */
+    public static RunLog of(CheckSummary checks) {
+        RunLog log = new RunLog(List.of());
+        log.checks = checks;
+        return log;
+    }
+
     /** Evaluates each run that is added from now on. */
     public RunLog evaluating(Thresholds bounds) {
         thresholds = bounds;
@@ -136,6 +144,21 @@ public final class RunLog {
         addChecks(cell, result, capsule, qualifier);
         String name = name(cell, result.seed());
         thresholds.addSimulated(cell.scenario(), result, Map.of(), name);
+        evaluated(name, cell, result);
+    }
+
+    /** Adds a run that is in no row, and whose windows the caller has watched. */
+    public synchronized void add(Scenario scenario, RunResult result, WindowWatch windows) {
+        // the index keeps runs with the same seed apart
+        Cell cell = new Cell((int) runs, Map.of(), scenario, "");
+        notes.add(key(cell), scenario, result);
+        addChecks(cell, result, null, "");
+        String name = "with " + name(cell, result.seed());
+        thresholds.add(result, windows, name);
+        evaluated(name, cell, result);
+    }
+
+    private void evaluated(String name, Cell cell, RunResult result) {
         worstByName.put(name, new RunId(cell, result.seed()));
         worstByName.keySet().retainAll(thresholds.worstRuns());
         advance(result);
