@@ -41,7 +41,7 @@ class CanaryMatrixTest {
                 Optional<String> obstacle = whyNotMet(entry, defect);
                 if (obstacle.isPresent()) {
                     matrix.skip(entry + ", " + defect, obstacle.get());
-                } else if (Matrix.isSampled(entry, defect, entry.cost())) {
+                } else if (Matrix.isSampled(entry, defect, BREAK_A_CLAIM, entry.cost())) {
                     matrix.add(
                             entry,
                             defect.name(),

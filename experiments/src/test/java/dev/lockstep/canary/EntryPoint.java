@@ -75,6 +75,36 @@ enum EntryPoint {
         return compareTo(JAVA_RUNNER) < 0 || this == WHOLE_SERVER;
     }
 
+    /**
+     * Whether it simulates the subject's own scenario and takes its verdict from the log of runs that all studies share. {@link #SWEEP}
+     * represents them.
+     */
+    boolean sharesVerdict() {
+        return switch (this) {
+            case RUN,
+                    TRIALS,
+                    SWEEP,
+                    SWEEP_RESUMED,
+                    SWEEP_WITH_CONTROL,
+                    SWEEP_MERGED,
+                    COMPARE_ARMS,
+                    SATURATE,
+                    DIAGNOSE,
+                    TUNE,
+                    BENCH,
+                    BASELINE_SAVE,
+                    BASELINE_COMPARE,
+                    JAVA_EXPERIMENT,
+                    JAVA_CAPACITY,
+                    JAVA_DIAGNOSIS,
+                    JAVA_TUNING,
+                    JAVA_CAPACITY_TUNING,
+                    JAVA_BASELINE_SAVE,
+                    JAVA_BASELINE_COMPARE -> true;
+            default -> false;
+        };
+    }
+
     /** Whether a run takes its duration in wall-clock time. */
     boolean isRealTime() {
         return this == REAL || this == PREDICT || this == JAVA_REAL_RUN || this == JAVA_ON_THREADS;

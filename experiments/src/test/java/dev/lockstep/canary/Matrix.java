@@ -12,6 +12,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -31,6 +32,8 @@ final class Matrix {
 
     /** More cells at once would starve each other of CPU time, which fails their checks. */
     private static final int REAL_TIME_CELLS = 12;
+
+    private static final int ROWS_OF_SHARED_VERDICT = 3;
 
     /** A method that returns {@link #tests}. {@code .ci/run real-canary} selects these by their tag. */
     @Target(ElementType.METHOD)
@@ -64,8 +67,18 @@ final class Matrix {
         this.selection = selection;
     }
 
-    /** Whether a cell is among one in {@code stride} of its column. Neighbouring columns get different rows. */
-    static boolean isSampled(EntryPoint entry, Enum<?> row, int stride) {
+    /**
+     * Whether a cell runs. The shared verdict gets all rows once, and three at each of its other entry points. Unless the matrix is
+     * complete, a column has at most one row in {@code stride}. Neighbouring columns get different rows.
+     */
+    static boolean isSampled(EntryPoint entry, Enum<?> row, Collection<? extends Enum<?>> rows, int stride) {
+        int turn = (entry.ordinal() + List.copyOf(rows).indexOf(row)) % rows.size();
+        if (entry.sharesVerdict() && entry != EntryPoint.SWEEP) {
+            int count = IS_COMPLETE
+                    ? ROWS_OF_SHARED_VERDICT
+                    : Math.min(ROWS_OF_SHARED_VERDICT, Math.max(1, rows.size() / stride));
+            return turn * count % rows.size() < count;
+        }
         return IS_COMPLETE || (entry.ordinal() + row.ordinal()) % stride == 0;
     }
 

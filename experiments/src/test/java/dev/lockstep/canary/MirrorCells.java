@@ -131,10 +131,14 @@ final class MirrorCells {
         if (SEARCH_FOR_CAPACITY.contains(entry) && environment == Environment.TOO_SHORT_FOR_AN_ELECTION) {
             return false;
         }
-        if (entry == EntryPoint.JAVA_CAPACITY_TUNING) {
-            return Matrix.IS_COMPLETE; // each cell repeats the search of JAVA_CAPACITY several times
+        if (entry == EntryPoint.JAVA_CAPACITY_TUNING && !Matrix.IS_COMPLETE) {
+            return false; // each cell repeats the search of JAVA_CAPACITY several times
         }
-        return Matrix.isSampled(entry, environment, Math.min(entry.cost() + 4, Environment.values().length));
+        return Matrix.isSampled(
+                entry,
+                environment,
+                EnumSet.allOf(Environment.class),
+                Math.min(entry.cost() + 4, Environment.values().length));
     }
 
     private void add(Matrix matrix, EntryPoint entry, String protocol, Environment environment, int nodes) {

@@ -108,9 +108,33 @@ class CapacityResultTest {
                 .capacity(0.5, 640);
 
         assertThatThrownBy(result::assertPassed)
-                .hasMessageContainingAll("A CHECK FAILED in 1 of 2 cells", "capacity-cell-1", "replay");
+                .hasMessageContainingAll("A CHECK FAILED in ", "options.bug=replica", "-cell-1-", "replay");
         assertThatThrownBy(result.cells().get(1)::findEstimate).isInstanceOf(AssertionError.class);
         assertThat(result.cells().get(0).atLeast()).hasValue(640);
+    }
+
+    /** At 5 ms for each message, the leader serves at most 200 requests a second, and progress is undecided far above that. */
+    @Test
+    void aCapacityLiesBetweenTwoRatesAndItsRejectedProbesFailNothing() {
+        Scenario slow = Scenario.fromYaml("""
+                name: slow
+                protocol: raft
+                nodes: 3
+                clients: 2
+                costs: {receiveMessage: 5ms}
+                workload: {openLoop: {start: 1s, rate: 20}}
+                duration: 5s
+                """);
+
+        CapacityResult result = Experiment.of(slow)
+                .seeds(1, 2)
+                .threshold("latency.p99<500ms")
+                .capacity(0.3, 1000)
+                .assertPassed();
+
+        assertThat(result.atLeast().orElseThrow()).isBetween(100.0, 200.0);
+        assertThat(result.below().orElseThrow()).isBetween(result.atLeast().orElseThrow() + 1, 260.0);
+        assertThat(result.toString()).contains("that the search rejected").doesNotContain("overloaded", "unanswered");
     }
 
     @Test
@@ -119,7 +143,8 @@ class CapacityResultTest {
                 faulty().vary("options.bug", "none", "undecided").capacity(0.5, 40);
 
         assertThatThrownBy(result::assertPassed)
-                .hasMessageContainingAll("UNDECIDED", "options.bug=undecided", "40 (check undecided)");
+                .hasMessageContainingAll("UNDECIDED", "options.bug=undecided")
+                .hasMessageFindingMatch("at least 40 .* undecided");
     }
 
     private static Experiment faulty() {

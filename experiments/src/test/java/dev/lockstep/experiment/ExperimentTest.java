@@ -34,6 +34,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,8 +121,24 @@ class ExperimentTest {
                 .report(directory.resolve("arms.md"));
 
         bounded.run().assertPassed();
-        assertThatThrownBy(result::assertPassed).hasMessageContainingAll("THRESHOLD WAS CROSSED", "arm=far");
-        assertThat(directory.resolve("arms.md")).content().contains("a threshold was crossed");
+        assertThatThrownBy(result::assertPassed).hasMessageContainingAll("THRESHOLD WAS CROSSED", " far, seed");
+        assertThat(directory.resolve("arms.md")).content().contains("A THRESHOLD WAS CROSSED");
+    }
+
+    @Test
+    void aCrossedThresholdSavesTheScenarioOfItsWorstRun() throws IOException {
+        String printed = BASE.vary(DELAY, "4ms", "9ms", "1ms")
+                .threshold("latency.p99<5ms")
+                .saveTo(directory)
+                .run()
+                .toString();
+
+        Matcher repeat = Pattern.compile("at worst (\\S+), .*=9ms, seed (\\d)\nrepeat .* run (\\S+) --seed \\2\n")
+                .matcher(printed);
+        assertThat(repeat.find()).as(printed).isTrue();
+        assertThat(lockstep(
+                        List.of("run", repeat.group(3), "--seed", repeat.group(2), "--threshold", "latency.p99<5ms")))
+                .contains("CROSSED: " + repeat.group(1));
     }
 
     @Test
@@ -340,7 +358,7 @@ class ExperimentTest {
         assertThatThrownBy(result::assertPassed)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("A CHECK FAILED")
-                .hasMessageContainingAll("cell 1 (breakAfter=5), seed 1", "answer number 5", "replay " + capsule);
+                .hasMessageContainingAll("\nbreakAfter=5, seed 1", "answer number 5", "replay " + capsule);
         assertThatThrownBy(() -> result.where("breakAfter", 5).findEstimate(Metrics.THROUGHPUT))
                 .hasMessageContaining("A CHECK FAILED");
         assertThatThrownBy(() -> result.where("breakAfter", 0).difference(Metrics.THROUGHPUT))
@@ -475,13 +493,13 @@ class ExperimentTest {
 
     static List<String> stableLines(String text) {
         return text.lines()
-                .filter(line -> !line.contains("wall-clock") && !line.matches("(report|expected) .*"))
+                .filter(line -> !line.contains("wall-clock") && !line.matches("(report|repeat) .*"))
                 .toList();
     }
 
     static String findings(Path page) throws IOException {
         String text = Files.readString(page);
-        return text.substring(0, text.indexOf("Run it again"));
+        return text.substring(0, text.indexOf("Run it again")).replaceAll("(?m)^repeat .*", "");
     }
 
     static String lockstep(List<String> arguments) {

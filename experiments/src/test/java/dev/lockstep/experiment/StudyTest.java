@@ -38,8 +38,8 @@ class StudyTest {
                         "all results passed",
                         "&lt;b&gt;flat",
                         "<h2>Latency",
+                        ">nodes<",
                         "data-chart",
-                        ">violations<",
                         "<h2>Checks",
                         "StudyTest\\.thePageHas"));
     }

@@ -1,14 +1,9 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.page.Fact;
-import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.report.StudyPage;
-import dev.lockstep.report.Summary;
-import java.io.PrintStream;
-import java.util.Collection;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.StudyReport;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,52 +63,20 @@ public final class Study extends StudyResult<Study> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        out.println("study   " + title);
-    }
-
-    @Override
-    Summary summary() {
-        Summary summary = new Summary();
-        for (Part part : parts) {
-            part.verdicts().stream()
-                    .filter(verdict -> verdict.tone() != Tone.GOOD)
-                    .forEach(verdict ->
-                            summary.verdict(new Verdict(verdict.tone(), part.heading() + ": " + verdict.text())));
+    Outcome outcome() {
+        StudyReport report = new StudyReport(title);
+        parts.forEach(part -> report.add(
+                part.heading(),
+                part.conclusion(),
+                part.result().outcome(),
+                part.result().mainSections()));
+        Outcome outcome = report.outcome();
+        if (parts.isEmpty()) {
+            outcome.undecided(EMPTY);
+        } else if (outcome.summary().verdicts().isEmpty()) {
+            outcome.summary().verdict(new Verdict(Tone.GOOD, "all results passed"));
         }
-        if (summary.verdicts().isEmpty()) {
-            summary.verdict(
-                    parts.isEmpty() ? new Verdict(Tone.WARNING, EMPTY) : new Verdict(Tone.GOOD, "all results passed"));
-        }
-        conclusions().forEach(fact -> summary.results(List.of("", fact.label() + ": " + fact.text())));
-        return summary;
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        for (Part part : parts) {
-            out.println("== " + part.heading() + " ==");
-            part.result().printSummary(out);
-            out.println();
-        }
-        out.println(summary().verdicts().get(0).text());
-    }
-
-    @Override
-    Page page(String command) {
-        StudyPage page = new StudyPage();
-        for (Part part : parts) {
-            StudyResult<?> result = part.result();
-            page.add(part.heading(), part.conclusion(), part.verdicts(), result.page(), result.mainSections());
-        }
-        return page.page(title, summary().verdicts(), new Facts(conclusions()), command);
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return parts.stream()
-                .flatMap(part -> part.result().runtimeRevisions().stream())
-                .toList();
+        return outcome;
     }
 
     @Override
@@ -126,22 +89,5 @@ public final class Study extends StudyResult<Study> {
                 .reduce((first, next) -> first + "\n\n" + next);
     }
 
-    private List<Fact> conclusions() {
-        return parts.stream()
-                .filter(part -> !part.conclusion().isEmpty())
-                .map(part -> new Fact(part.heading(), part.conclusion()))
-                .toList();
-    }
-
-    private record Part(String heading, String conclusion, StudyResult<?> result) {
-
-        /** A result can fail its assertion for a reason that its summary states only among the findings. */
-        List<Verdict> verdicts() {
-            List<Verdict> verdicts = result.verdicts();
-            boolean looksGood = verdicts.stream().allMatch(verdict -> verdict.tone() == Tone.GOOD);
-            return looksGood && result.whyNotPassed().isPresent()
-                    ? List.of(new Verdict(Tone.BAD, "THE RESULT DID NOT PASS"))
-                    : verdicts;
-        }
-    }
+    private record Part(String heading, String conclusion, StudyResult<?> result) {}
 }

@@ -2,7 +2,6 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.page.Page;
 import dev.lockstep.page.PageFile;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
@@ -11,7 +10,6 @@ import dev.lockstep.store.ConsoleText;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -114,11 +112,6 @@ public abstract class StudyResult<R extends StudyResult<R>> {
         return outcome().status() == Outcome.Status.PASSED
                 ? Optional.empty()
                 : Optional.of(outcome().explanation());
-    }
-
-    /** Returns the verdicts that a study repeats. */
-    List<Verdict> verdicts() {
-        return outcome().summary().verdicts();
     }
 
     /** Returns how many leading sections of the page have the main table and charts, which a {@link Study} shows. */

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
@@ -92,19 +93,30 @@ public final class CapacityReport {
 
     private TextTable table() {
         return CellNames.table(plan, plan.cells())
-                .figures("passes (op/s)", cells, cell -> rate(cell, Saturation::sustainedRate))
-                .figures("fails (op/s)", cells, cell -> rate(cell, Saturation::failingRate))
+                .figures("passes (op/s)", cells, cell -> text(cell, CapacityReport::passing))
+                .figures("fails (op/s)", cells, cell -> text(cell, found -> rate(found.failingRate())))
                 .optionalText(
                         "limited by",
                         cells,
                         cell -> Optional.ofNullable(cell.saturation())
                                 .map(found -> new SaturationReport(found).limits())
                                 .orElse("CHECK FAILED"))
-                .optionalText("caveat", cells, cell -> runs.marks(cell.cell()));
+                .optionalText("caveat", cells, cell -> runs.marksWithChecks(cell.cell()));
     }
 
-    private static String rate(CellCapacity cell, Function<Saturation, OptionalDouble> which) {
-        OptionalDouble rate = Optional.ofNullable(cell.saturation()).map(which).orElse(OptionalDouble.empty());
+    private static String text(CellCapacity cell, Function<Saturation, String> ofSearch) {
+        return Optional.ofNullable(cell.saturation()).map(ofSearch).orElse(ReportNumbers.NONE);
+    }
+
+    private static String passing(Saturation found) {
+        return found.seedsWithoutLoad() > 0
+                ? "none with "
+                        + NumberFormats.countedOf(
+                                found.seedsWithoutLoad(), found.seeds().size(), "seed")
+                : (found.seedsAtLimit() > 0 ? "at least " : "") + rate(found.sustainedRate());
+    }
+
+    private static String rate(OptionalDouble rate) {
         return rate.isPresent() ? SaturationReport.rate(rate.getAsDouble()) : ReportNumbers.NONE;
     }
 }

@@ -46,7 +46,11 @@ public final class FitRangeReport {
     /** Adds the widest range to the answer, and all ranges to the details. */
     public void addTo(Outcome outcome) {
         if (!fits.isEmpty()) {
-            outcome.summary().answer(List.of(caveat()));
+            outcome.summary()
+                    .answer(List.of(caveat()))
+                    .notes(fits.stream()
+                            .map(fit -> NoteText.PREFIX + "fit error: " + which(fit) + fit.errorText())
+                            .toList());
             outcome.fields(fields())
                     .details()
                     .section("Fitted costs")
@@ -161,14 +165,17 @@ public final class FitRangeReport {
                         : "lowest to highest mean of the equally good fits, not an interval over seeds. It covers"
                                 + " only what the measured points leave open, not the model's error"));
         for (FittedCosts fit : fits) {
-            String which = fits.size() == 1 ? "" : nameOf(fit) + ": ";
-            facts.add(new Fact("fit error", which + fit.errorText()));
+            facts.add(new Fact("fit error", which(fit) + fit.errorText()));
             if (fit.nextMeasurement() != null) {
-                facts.add(new Fact("to narrow", which + "measure " + fit.nextMeasurement()));
+                facts.add(new Fact("to narrow", which(fit) + "measure " + fit.nextMeasurement()));
             }
         }
         facts.add(new Fact("percentiles", "not fitted: do not rely on them, or on a threshold on one"));
         return facts;
+    }
+
+    private String which(FittedCosts fit) {
+        return fits.size() == 1 ? "" : nameOf(fit) + ": ";
     }
 
     private String nameOf(FittedCosts fit) {

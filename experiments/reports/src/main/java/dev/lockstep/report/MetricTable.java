@@ -73,6 +73,9 @@ final class MetricTable {
         if (rows.stream().anyMatch(row -> row.violations() > 0)) {
             lines.add("the values omit the runs in which a check failed");
         }
+        if (result.leftOut() > 0) {
+            lines.add("every cell uses a prefix of the same seeds");
+        }
         if (result.plan().seeds().count() == 1) {
             lines.add("a confidence interval requires at least two seeds");
         }

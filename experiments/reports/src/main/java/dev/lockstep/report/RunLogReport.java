@@ -95,6 +95,12 @@ final class RunLogReport {
         return notes.marks(RunLog.key(row));
     }
 
+    /** Like {@link #marks}, for a table that has no column of undecided runs. */
+    String marksWithChecks(Cell row) {
+        String marks = marks(row);
+        return log.hasUndecided(row) ? "undecided" + (marks.isEmpty() ? "" : ", " + marks) : marks;
+    }
+
     /** Lists the failed runs that were retained, and counts the rest. */
     List<String> violations() {
         List<String> lines = new ArrayList<>();
@@ -141,7 +147,7 @@ final class RunLogReport {
             facts.add(new Fact(
                     "not counted",
                     ReportNumbers.counted(log.undecidedProbes(), "run")
-                            + " that the search rejected, with undecided checks"));
+                            + " that the search rejected, whose checks decided nothing"));
         }
         return new Facts(facts);
     }

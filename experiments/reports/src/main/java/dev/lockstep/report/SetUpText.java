@@ -50,8 +50,15 @@ public final class SetUpText {
                         .toList());
         String shard = plan.shard().equals(Shard.WHOLE)
                 ? ""
-                : ", shard " + plan.shard().text();
+                : "; shard " + plan.shard().text() + " has "
+                        + NumberFormats.countedOf(
+                                plan.runs(), plan.part(Shard.WHOLE).runs(), "run");
+        String design = plan.choice().isWholeGrid()
+                ? ""
+                : "; " + NumberFormats.counted(plan.cells().size(), "cell") + " of a "
+                        + plan.choice().design().kind().words();
         return of(plan.name(), plan.cells().stream().map(Cell::scenario).toList(), load, plan.seeds())
+                + design
                 + shard
                 + (fixed.isEmpty() ? "" : "; " + fixed);
     }

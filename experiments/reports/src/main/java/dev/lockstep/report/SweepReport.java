@@ -83,6 +83,10 @@ public final class SweepReport {
                                         report.suffix(metric, ControlComparison.name(result.plan(), cell), Map.of()))
                                 .orElse(""));
         control.ifPresent(report -> report.explain(outcome.summary(), measures, labels));
+        if (result.plan().cells().stream().allMatch(cell -> cell.scenario().clients() == 0)
+                && measures.stream().noneMatch(result.metrics().headlines()::contains)) {
+            outcome.summary().answer(List.of("no clients, so neither throughput nor latency"));
+        }
         outcome.summary().answer(precision);
         parts(labels::title).forEach(part -> part.content().accept(outcome.summary(), details.section(part.heading())));
         details.section("Metrics").charts(() -> measures.isEmpty() ? List.of() : List.of(labels.glossary(measures)));

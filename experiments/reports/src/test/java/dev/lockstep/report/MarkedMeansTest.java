@@ -51,7 +51,7 @@ class MarkedMeansTest {
     @Test
     void rareLossMakesTheTailUnreliable() {
         ExperimentResult result = save("other", "network: {loss: 0.003}");
-        assertThat(result.toString()).contains("(unreliable)", "unreliable: a few more");
+        assertThat(result.toString()).contains(")*", "* unreliable interval: a few more");
         assertThat(json(result)).contains("\"unreliable\":\"CLIFF\"");
         assertThat(storedDifference().difference().unreliable()).isEqualTo(Estimate.Unreliable.CLIFF);
     }

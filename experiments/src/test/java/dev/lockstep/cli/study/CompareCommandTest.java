@@ -42,11 +42,13 @@ class CompareCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("compare   echo-test | " + SLOWER + "   4 seeds = 8 runs\n")
-                .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
+                .startsWith("echo-test: ")
+                .contains("0.5 or 80 ms round trip", "seeds 1..4\nall checks held in all runs\n")
+                .containsPattern(SLOWER + " +80\\.02 \\(\\+15,584 %\\)")
+                .containsPattern("p50 latency \\(ms\\)  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
                 .contains("paired by seed, seeds 1..4;")
                 .containsPattern(
-                        "latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
+                        "p50 latency \\(ms\\) of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
                 .endsWith("all checks held in all runs\n");
     }
 
@@ -105,9 +107,10 @@ class CompareCommandTest {
                 "latencyP50Millis");
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .startsWith("compare   echo-test | " + SLOWER + "   2 nodes x 2 variant x 2 arms x 3 seeds = 24 runs\n")
-                .containsPattern("latencyP50Millis +5  many +" + SLOWER)
-                .containsPattern("latencyP50Millis of " + SLOWER
+                .contains("3 or 5 nodes", "24 of 24 runs")
+                .containsPattern("nodes +variant +arm +p50")
+                .containsPattern("p50 latency \\(ms\\) +5  many +" + SLOWER)
+                .containsPattern("p50 latency \\(ms\\) of " + SLOWER
                         + " is [\\d.]+( to [\\d.]+)? times that of echo-test in all 4 cells\\.");
     }
 
@@ -121,8 +124,8 @@ class CompareCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("compare   " + first + " | " + other + "   3 pairs of stored runs\n")
-                .contains("latencyP50Millis of " + other + " is ")
+                .startsWith(first + " | " + other + ": 3 pairs of stored runs\n")
+                .contains("p50 latency (ms) of " + other + " is ")
                 .contains("the sweeps differ in network.topology.mesh.delay: not set and 40ms\n");
         Output json = run("compare", "--stored", first, other, "--json");
         assertThat(LockstepMapper.json().readTree(json.out).get("pairs").intValue())
@@ -184,15 +187,15 @@ class CompareCommandTest {
 
     @Tag("ci")
     @Test
-    void pagesOpenWithChartsThatHaveLabelsAndTicksAtTheSweptValues() throws IOException {
+    void theTableOfAPageIsFollowedByChartsThatHaveLabelsAndTicksAtTheSweptValues() throws IOException {
         Path page = folder.resolve("page.html");
         for (String command : List.of("compare echo-test --arm " + SLOWER, "sweep echo-test")) {
             String options = " --set nodes=3,7 --seeds 1..2 --measure latency.p99 --report";
             Output output = run(Stream.concat(Stream.of((command + options).split(" ")), Stream.of(page.toString()))
                     .toArray(String[]::new));
-            assertThat(output.out).contains("latencyP99Millis");
+            assertThat(output.out).contains("p99 latency (ms)");
             String html = Files.readString(page);
-            assertThat(html.substring(html.indexOf("<main>"), html.indexOf("<table>")))
+            assertThat(html.substring(html.indexOf("</table>"), html.indexOf("<details>\n<summary>Data")))
                     .contains("<figcaption>p99 latency (ms) by nodes</figcaption>");
             assertThat(html).containsPattern("\"categories\":\\[\"3.0\",\"7.0\"]");
         }

@@ -51,21 +51,35 @@ class SaturateCommandTest {
     }
 
     @Test
+    void aFailedCheckStillGivesTheJsonAndReplacesTheReport() throws IOException {
+        Path report = Files.writeString(folder.resolve("report.md"), "all checks held");
+
+        Output output = saturate(
+                "--seeds=1", "--set=name=failing-search", "--set=checks.recovery=1us", "--json", "--report=" + report);
+        Files.delete(Path.of("capsule-failing-search-seed-1.json"));
+
+        assertThat(output.exitCode).isOne();
+        assertThat(output.out).startsWith("{").contains("\"bounds\"", "recovery");
+        assertThat(report)
+                .content()
+                .contains("A CHECK FAILED", "violation of recovery")
+                .doesNotContain("all checks held");
+    }
+
+    @Test
     void theReportTellsTheRateItsBoundAndWhatIsBusy() {
         Output output = saturate("--seeds", "1..3");
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("saturate   scenario server\n")
-                .contains("bounds       succeeded>=95%\n")
+                .startsWith("server: ")
+                .containsPattern("\ncapacity     9[89]\\d to 1,0\\d\\d op/s: the first passes")
+                .contains("bounds       succeeded>=95%\n", "limited by   throughput near the offered load\n")
                 .containsPattern(
-                        "saturation   (9[89]|1,0[01])\\d\\.\\d ± [\\d.]+ operations/s: the highest offered load")
-                .contains("limited by   throughput near the offered load, with 3 of 3 seeds")
-                .containsPattern("maximum      (999|1,000)\\.\\d ± [\\d.]+ operations/s at an offered load of 1,\\d+")
-                .containsPattern(
-                        "optimal      9[89]\\d\\.\\d ± [\\d.]+ operations/s at an offered load of 9[89]\\d: the highest")
-                .containsPattern(
-                        "sustainable  (9[89]\\d|1,000)\\.\\d ± [\\d.]+ operations/s or more in 80 % of the seconds")
+                        "saturation   (9[89]|1,0[01])\\d(\\.\\d)? operations/s: the mean of the seeds' passing rates")
+                .containsPattern("maximum      (999|1,000)\\b.* operations/s at an offered load of 1,\\d+")
+                .containsPattern("optimal      9[89]\\d\\b.* operations/s at an offered load of 9[89]\\d: the highest")
+                .containsPattern("sustainable  (9[89]\\d|1,000)\\b.* operations/s or more in 80 % of the seconds")
                 .containsPattern("busiest node at 9[89]\\d operations/s: CPU 9[89]\\.\\d")
                 .containsPattern("runs         \\d+ of 6 s virtual each, seeds 1..3;");
     }

@@ -29,24 +29,23 @@ class SweepCommandTest {
         Output output = sweep("--set", "nodes=3,5", "--set", "clients=2", "--seeds", "1..3");
         assertThat(output.exitCode).isZero();
         assertThat(output.err).isEmpty();
-        assertThat(output.out).startsWith("sweep   scenario echo-test with clients=2   2 nodes x 3 seeds = 6 runs\n");
-        assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 7))
+        assertThat(output.out)
+                .matches(
+                        "(?s)echo-test: echo, 3 or 5 nodes, 0.5 ms round trip, 1,000 op/s[^\n]*, seeds 1..3; clients=2\n.*");
+        assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 5))
                 .satisfiesExactly(
                         headers -> assertThat(headers)
                                 .containsExactly(
                                         "nodes",
-                                        "runs",
-                                        "violations",
-                                        "operationsPerSecond",
-                                        "latencyP50Millis",
-                                        "latencyP99Millis",
-                                        "availability"),
-                        row -> assertThat(row).startsWith("3", "3", "0"),
-                        row -> assertThat(row).startsWith("5", "3", "0"));
+                                        "throughput (op/s)",
+                                        "p50 latency (ms)",
+                                        "p99 latency (ms)",
+                                        "availability (fraction)"),
+                        row -> assertThat(row).startsWith("3", "970 ± 130"),
+                        row -> assertThat(row).startsWith("5", "970 ± 130"));
         assertThat(output.out)
-                .containsPattern(" [\\d,]+\\.\\d+ ± [\\d,]+\\.\\d+ ")
-                .contains("95 % confidence interval (Student's t)")
-                .contains("every cell has the same seeds, 1..3")
+                .containsPattern(" 970 ± 130 ")
+                .contains("95 % confidence interval")
                 .contains("sweep        6 of 6 runs in ")
                 .endsWith("all checks held in all runs\n");
     }
@@ -55,7 +54,7 @@ class SweepCommandTest {
     void oneSeedHasAMeanAndNoInterval() {
         Output output = sweep("--seeds", "7");
         assertThat(output.out)
-                .contains("1 seed = 1 run\n")
+                .contains(", seed 7\n")
                 .contains("a confidence interval requires at least two seeds")
                 .doesNotContain("±");
     }
@@ -106,8 +105,9 @@ class SweepCommandTest {
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
                 .contains("60 of 60 runs")
-                .contains("cell 1 (options.breakAfter=100), seed 1: violation of answer-limit at event ")
-                .contains("and 10 more\nA CHECK FAILED in 30 of 60 runs\n");
+                .contains("\noptions.breakAfter=100, seed 1: violation of answer-limit at event ")
+                .contains("and 10 more failed runs\n")
+                .endsWith("\nA CHECK FAILED in 30 of 60 runs\n");
         Path first = folder.resolve("capsules/capsule-echo-test-cell-1-seed-1.json");
         assertThat(output.out.lines().limit(10))
                 .filteredOn(line -> line.startsWith("replay   "))
@@ -158,7 +158,7 @@ class SweepCommandTest {
         Output output = sweep("--set", "options.throwAfter=3,0", "--seeds", "4..5", "--out", folder.toString());
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
-                .contains("options.throwAfter=3), seed 5: violation of node-failed at event ", "planted failure")
+                .contains("options.throwAfter=3, seed 5: violation of node-failed at event ", "planted failure")
                 .contains("A CHECK FAILED in 2 of 4 runs\n");
     }
 
@@ -251,13 +251,12 @@ class SweepCommandTest {
         Output output = execute("sweep", file.toString());
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("sweep   scenario echo-test with clients=2 faults=[]   5 cells of a grid over nodes x"
-                        + " network.loss x 2 seeds = 10 runs\n")
-                .containsPattern("runs +violations +messages ")
+                .contains("; 5 cells of a grid; clients=2, faults=[]\n", "10 of 10 runs")
+                .containsPattern("network.loss +messages sent ")
                 .contains("messages>=1  met");
         assertThat(execute("sweep", file.toString(), "--set", "nodes=3", "--seeds", "5", "--design", "grid").out)
-                .startsWith("sweep   scenario echo-test with clients=2 faults=[] nodes=3   ")
-                .contains("1 seed = 2 runs");
+                .contains(", 3 nodes, ", ", seed 5; 2 cells of a grid; clients=2, faults=[]\n")
+                .contains("2 of 2 runs");
     }
 
     @Test
@@ -273,15 +272,11 @@ class SweepCommandTest {
 
     @Tag("ci")
     @Test
-    void aDesignThatDrawsHasAsManyCellsAsItWasToldAndTellsHowLongItTakes() {
+    void aDesignThatDrawsHasAsManyCellsAsItWasTold() {
         Output output =
                 sweep("--design", "latin-hypercube", "--cells", "12", "--set", "nodes=2..40", "--seeds", "1..2");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out)
-                .startsWith(
-                        "sweep   scenario echo-test   12 cells of a Latin hypercube over nodes x 2 seeds = 24 runs\n")
-                .containsPattern("expected     another \\d+ s at most with \\d+ workers?, estimated from 4 runs\n")
-                .contains("24 of 24 runs");
+        assertThat(output.out).contains("; 12 cells of a Latin hypercube\n").contains("24 of 24 runs");
     }
 
     @Test
@@ -323,7 +318,7 @@ class SweepCommandTest {
         Path first = folder.resolve("1");
         Path second = folder.resolve("2");
         assertThat(sweep("--seeds", "1..5", "--shard", "1/2", "--out", first.toString()).out)
-                .startsWith("sweep   scenario echo-test   5 seeds = 5 runs, of which shard 1/2 has 3\n");
+                .contains("seeds 1..5; shard 1/2 has 3 of 5 runs\n");
         Output alone = execute(
                 "merge", first.toString(), "--out", folder.resolve("all").toString());
         assertThat(alone.exitCode).isEqualTo(2);

@@ -90,7 +90,7 @@ class SweepQuestionsTest {
         assertThat(output.out)
                 .containsPattern("metric +cell +nodes=5, duration=2s +this cell +difference")
                 .contains("corrected for 3 comparisons (Holm)")
-                .contains("messages of nodes=5, duration=3s is ");
+                .contains("messages sent of nodes=5, duration=3s is ");
         List<String> cells = Files.readAllLines(folder.resolve("cells.csv")).stream()
                 .filter(line -> line.contains(",messages,"))
                 .toList();
@@ -104,7 +104,7 @@ class SweepQuestionsTest {
         Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .contains("every cell uses a prefix of the same seeds, 1..90")
+                .contains("every cell uses a prefix of the same seeds")
                 .contains("until throughput ±1 %: reached in 2 of 2 cells, with 30 to 68 seeds")
                 .contains("98 of 180 runs");
     }
@@ -166,8 +166,8 @@ class SweepQuestionsTest {
                 "--sensitivity");
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .containsPattern("messages +duration +9\\d\\.\\d +9\\d\\.\\d")
-                .containsPattern("variance of messages: 9\\d % from duration");
+                .containsPattern("messages sent +duration +9\\d\\.\\d +9\\d\\.\\d")
+                .containsPattern("variance of messages sent: 9\\d % from duration");
     }
 
     /** Losses cost throughput and save no message that was sent. */
@@ -298,7 +298,7 @@ class SweepQuestionsTest {
                 .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
                 .containsPattern("1300ms .* possibly")
                 .containsPattern("3s .* yes")
-                .contains("latencyP99Millis", "batches has no registered direction");
+                .contains("p99 whole run latency (ms)", "batches has no registered direction");
     }
 
     @Test
@@ -316,7 +316,7 @@ class SweepQuestionsTest {
 
         assertThat(output.out)
                 .containsPattern("above .* possibly")
-                .containsPattern("latencyP50Millis .* above .* above ")
+                .containsPattern("p50 latency \\(ms\\) .* above .* above ")
                 .contains("latency.p50 is only a lower bound", "with 30 seeds: the mean is only a lower bound");
     }
 

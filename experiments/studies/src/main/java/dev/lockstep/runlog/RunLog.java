@@ -2,6 +2,7 @@ package dev.lockstep.runlog;
 
 import dev.lockstep.check.Undecided;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
@@ -22,6 +23,7 @@ import dev.lockstep.threshold.WindowWatch;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,7 @@ public final class RunLog {
     private final Map<String, String> shared;
 
     private final Map<String, String> namesByKey = new HashMap<>();
+    private final Set<String> undecidedKeys = new HashSet<>();
     private final NoteCounts notes = new NoteCounts();
     private final NavigableMap<RunId, FailedRun> failed = new TreeMap<>(ORDER);
     private final NavigableMap<RunId, Path> saved = new TreeMap<>(ORDER);
@@ -141,6 +144,9 @@ public final class RunLog {
     public synchronized void add(Cell row, Cell cell, RunResult result, @Nullable Capsule capsule, String qualifier) {
         namesByKey.computeIfAbsent(key(row), unseen -> name(row));
         notes.add(key(row), cell.scenario(), result);
+        if (result.held() && !result.isDecided()) {
+            undecidedKeys.add(key(row));
+        }
         addChecks(cell, result, capsule, qualifier);
         String name = name(cell, result.seed());
         thresholds.addSimulated(cell.scenario(), result, Map.of(), name);
@@ -209,7 +215,7 @@ public final class RunLog {
 
     /** Adds a probe that a search rejected, as {@link #within} does. */
     public synchronized void addRejected(Cell cell, SweepRun run, String qualifier) {
-        if (run.result().held() && !run.result().isDecided()) {
+        if (run.result().held() && CheckStatus.of(run.result().checks()) != CheckStatus.PASSED) {
             undecidedProbes++;
         } else {
             addChecks(cell, run.result(), run.capsule(), qualifier);
@@ -311,6 +317,11 @@ public final class RunLog {
         return List.copyOf(undecided.values());
     }
 
+    /** Returns whether a run of a row has an undecided check and no failed one. */
+    public synchronized boolean hasUndecided(Cell row) {
+        return undecidedKeys.contains(key(row));
+    }
+
     /** Returns the first failed run that has a capsule, and the path of that. */
     public synchronized Optional<Map.Entry<RunId, Path>> firstSaved() {
         return Optional.ofNullable(saved.firstEntry());
@@ -321,7 +332,7 @@ public final class RunLog {
         return List.copyOf(worstByName.values());
     }
 
-    /** Returns the number of rejected probes that had an undecided check, which {@link #checks} omits. */
+    /** Returns the number of rejected probes whose checks neither passed nor failed, which {@link #checks} omits. */
     public synchronized long undecidedProbes() {
         return undecidedProbes;
     }
