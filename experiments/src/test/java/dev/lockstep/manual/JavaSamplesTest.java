@@ -81,20 +81,23 @@ class JavaSamplesTest {
     @Tag("full")
     @Test
     void theShortExperimentsOfTheReadmeAndTheGuideRun() throws Exception {
-        assertThat(run(inMain(
-                        blocks(README, "java").get(0) + blocks(GUIDE, "java").get(1))))
-                .contains("all checks held", "p99 is between ");
+        assertThat(run(inMain(blocks(README, "java").get(0)
+                        + blocks(GUIDE, "java").get(1)
+                        + blocks(GUIDE, "java").get(2))))
+                .contains("all checks held", "p99 is between ")
+                .containsPattern("failover: median 1\\.\\d\\d s");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ci", "real", "size", "tune"})
+    @ValueSource(strings = {"ci", "experiment", "real", "size", "tune"})
     void theExperimentsOfTheGuideCompile(String name) throws IOException {
         List<String> samples = blocks(Page.read(Path.of("../docs/guide/" + name + ".md")), "java");
 
         assertThat(samples)
                 .filteredOn(sample -> sample.contains("Experiment.of("))
                 .isNotEmpty()
-                .allSatisfy(sample -> compile(sample.startsWith("import ") ? sample : inMain(sample)));
+                .allSatisfy(sample -> compile(
+                        sample.startsWith("import ") ? sample.replace("public class", "class") : inMain(sample)));
     }
 
     @Tag("full")

@@ -13,6 +13,7 @@ import dev.lockstep.saturation.CellCapacity;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SaturationPlan;
+import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
@@ -111,6 +112,11 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
         return all.below();
     }
 
+    /** Returns {@link Selection#seeds} for an experiment that has only one cell. */
+    public List<SeedSaturation> seeds() {
+        return all.seeds();
+    }
+
     /** Returns {@link Selection#estimatesByFit} for an experiment that has only one cell. */
     public Map<String, Estimate> estimatesByFit() {
         return all.estimatesByFit();
@@ -194,6 +200,11 @@ public final class CapacityResult extends StudyResult<CapacityResult> {
         /** Returns an upper bound of every seed's capacity: the load that failed. It is empty if the search reached its upper limit. */
         public OptionalDouble below() {
             return saturation().failingRate();
+        }
+
+        /** Returns the passing and the failing load of each seed. */
+        public List<SeedSaturation> seeds() {
+            return saturation().seeds();
         }
 
         /**

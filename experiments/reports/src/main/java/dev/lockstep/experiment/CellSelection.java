@@ -9,11 +9,15 @@ import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Measured;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * One or more cells of an experiment. Narrow it down to one cell to read values:
@@ -92,6 +96,33 @@ public final class CellSelection {
     }
 
     /**
+     * Returns the value of each seed that ran, in the metric's unit. As from {@code Metrics.value}, it is empty if the
+     * metric was not measured, and infinite if the run shows only a {@link #lowerBoundsBySeed lower bound}.
+     *
+     * @throws NoSuchElementException if the experiment has more than 20,000 runs and the metric was not passed to
+     *     {@link Experiment#measure}. Without that call, the headline metrics are available
+     */
+    public SortedMap<Long, OptionalDouble> valuesBySeed(Metric metric) {
+        SortedMap<Long, OptionalDouble> values = new TreeMap<>();
+        bySeed(metric)
+                .forEach((seed, value) -> values.put(
+                        seed,
+                        value.stream()
+                                .mapToDouble(one -> one.isLowerBound() ? Double.POSITIVE_INFINITY : one.value())
+                                .findAny()));
+        return values;
+    }
+
+    /** Returns the value that a metric exceeds, for each seed whose run ended before the wait that the metric measures. */
+    public SortedMap<Long, Double> lowerBoundsBySeed(Metric metric) {
+        SortedMap<Long, Double> bounds = new TreeMap<>();
+        bySeed(metric)
+                .forEach((seed, value) ->
+                        value.filter(Measured::isLowerBound).ifPresent(bound -> bounds.put(seed, bound.value())));
+        return bounds;
+    }
+
+    /**
      * Returns a metric under each of the equally good fits of the scenario's costs, by label, beginning with {@code best}.
      * That is the only entry without fitted costs, or if no other fit was run.
      *
@@ -147,6 +178,10 @@ public final class CellSelection {
     private static Map<String, String> sharedParameters(Cell cell) {
         Map<String, String> shared = new LinkedHashMap<>(cell.parameters());
         return shared.remove(ArmGrid.ARM) != null ? shared : Map.of();
+    }
+
+    private SortedMap<Long, Optional<Measured>> bySeed(Metric metric) {
+        return result.values().of(passed(single()), resolve(metric));
     }
 
     private void warnIfPartial(Metric metric) {

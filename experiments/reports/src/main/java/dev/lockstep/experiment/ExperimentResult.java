@@ -11,6 +11,8 @@ import dev.lockstep.sweep.SweepResult;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The result of {@link Experiment#run}: tables, reports, the verdict of all checks, and estimates by cell. */
@@ -20,13 +22,16 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
     private final Outcome outcome;
     private final SweepResult sweep;
     private final FitSweep fits;
+    private final SeedValues values;
     private final @Nullable ArmComparison comparison;
 
-    ExperimentResult(Grid grid, SweepTask task, Outcome outcome, @Nullable ArmComparison comparison) {
+    ExperimentResult(
+            Grid grid, SweepTask task, Outcome outcome, SeedValues values, @Nullable ArmComparison comparison) {
         this.grid = grid;
         this.outcome = outcome;
         this.sweep = task.result();
         this.fits = task.fits();
+        this.values = values;
         this.comparison = comparison;
     }
 
@@ -97,6 +102,11 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
         return all().estimate(metric);
     }
 
+    /** Returns {@link CellSelection#valuesBySeed} for an experiment that has only one cell. */
+    public SortedMap<Long, OptionalDouble> valuesBySeed(Metric metric) {
+        return all().valuesBySeed(metric);
+    }
+
     /**
      * Returns all differences from the first arm or the control cell, with findings and caveats.
      *
@@ -133,6 +143,10 @@ public final class ExperimentResult extends StudyResult<ExperimentResult> {
 
     FitSweep fits() {
         return fits;
+    }
+
+    SeedValues values() {
+        return values;
     }
 
     private CellSelection all() {

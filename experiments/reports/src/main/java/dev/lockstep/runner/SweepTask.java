@@ -32,6 +32,7 @@ public final class SweepTask implements StudyTask {
     private final SweepOutput output;
     private FitSweep fits;
     private Thresholds thresholds = Thresholds.none();
+    private SweepSink listener = SweepSink.NONE;
     private @Nullable Path directory;
     private boolean isResumed;
     private @Nullable SweepResult result;
@@ -47,6 +48,12 @@ public final class SweepTask implements StudyTask {
     /** Evaluates every run against thresholds. */
     public SweepTask evaluating(Thresholds bounds) {
         thresholds = bounds;
+        return this;
+    }
+
+    /** Passes each run under the best fit to a listener, including those that a resumed sweep has saved. */
+    public SweepTask notifying(SweepSink sink) {
+        listener = sink;
         return this;
     }
 
@@ -101,6 +108,7 @@ public final class SweepTask implements StudyTask {
                             () -> entry.recorder().completed(run));
         }
         output.completed(run);
+        listener.completed(run);
         log.add(run, "cell-" + run.cell().index());
     }
 

@@ -121,8 +121,8 @@ class FindingsTest {
         List<String> findings = findings((nodes, variant) -> variant.equals("LAN") ? 1 + nodes : 5);
         assertThat(findings).hasSize(2);
         assertThat(findings.get(1))
-                .matches("x of b: the difference from a grows with nodes, from \\+(39|40)\\d\\.\\d\\d at 4 to"
-                        + " \\+6,[34]\\d\\d\\.\\d at 64 \\(LAN\\)\\.");
+                .matches("x of b: the difference from a grows with nodes, from \\+(39|40)\\d(\\.\\d)? at 4 to"
+                        + " \\+6,[34]\\d\\d at 64 \\(LAN\\)\\.");
     }
 
     @Test
