@@ -6,7 +6,6 @@ import dev.lockstep.experiment.CapacityResult;
 import dev.lockstep.experiment.CellSelection;
 import dev.lockstep.experiment.Experiment;
 import dev.lockstep.experiment.ExperimentResult;
-import dev.lockstep.experiment.RealThreads;
 import dev.lockstep.experiment.RealThreadsResult;
 import dev.lockstep.experiment.Study;
 import dev.lockstep.fault.Faults;
@@ -114,13 +113,13 @@ public final class CostOfAgreement {
     public static Study jvmCost(Study study) {
         RealThreadsResult result = protocols(
                         scenario -> scenario.workload(writes(1_000)).duration(ofSeconds(8)))
-                .runOnThreads(RealThreads.defaults().withWarmUp(ofSeconds(4)));
+                .runOnThreads();
         return study.section(
                 "JVM cost",
                 !result.isValid()
                         ? ""
-                        : "Measured CPU microseconds per write, for 4 replicas together and without cryptography: "
-                                + each(name -> mean(result.arm(name).estimate(Metrics.MEASURED_CPU_PER_OPERATION))),
+                        : "Measured CPU microseconds per write and replica, without cryptography: "
+                                + each(name -> mean(result.arm(name).estimate(Metrics.REPLICA_CPU_PER_OPERATION))),
                 result);
     }
 

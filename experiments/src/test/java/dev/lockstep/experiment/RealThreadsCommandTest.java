@@ -10,7 +10,6 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +48,14 @@ class RealThreadsCommandTest {
                 .isEqualTo(Metrics.value(command.virtual().result(), Metrics.THROUGHPUT)
                         .orElseThrow());
         // two real runs differ, so the summaries are compared for the command's run
-        RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(command), Thresholds.none());
+        RealCell cell = RealCell.of(ECHO, command, List.of());
         assertThat(printed)
-                .contains(StudyResult.text(
-                        new RealThreadsResult(
-                                        Experiment.of(ECHO).setup,
-                                        List.of(cell),
-                                        MetricRegistry.ofReal(ECHO),
-                                        List.of())::printSummary));
+                .contains(StudyResult.text(new RealThreadsResult(
+                                Experiment.of(ECHO).setup,
+                                List.of(cell),
+                                MetricRegistry.ofReal(ECHO),
+                                Thresholds.none())::printSummary)
+                        .replace("print()", "--verbose"));
     }
 
     @Test

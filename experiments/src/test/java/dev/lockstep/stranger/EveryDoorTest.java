@@ -171,7 +171,7 @@ class EveryDoorTest {
                 Duration.ofMillis(600),
                 duration -> real(duration, "1m", "{crash: {node: 2, at: 200ms, restartAfter: 100ms}}"));
         assertThat(real.exitCode).as(real.out).isZero();
-        assertThat(real.out).contains("real threads for ").contains("all checks held, on the record of ");
+        assertThat(real.out).contains(", on real threads").contains("all checks held");
     }
 
     @Tag("ci")

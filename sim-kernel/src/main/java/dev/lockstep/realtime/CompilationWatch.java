@@ -5,6 +5,7 @@ import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,21 +15,26 @@ import org.jspecify.annotations.Nullable;
 public final class CompilationWatch {
 
     private static final long WINDOW_MILLIS = 1_500;
-    /** Compilation has settled if compiler time is below this fraction of the window. */
-    private static final double IDLE_FRACTION = 0.1;
+    /** Compilation has settled if it takes less than this fraction of the JVM's CPU time, and of one core. */
+    public static final double SETTLED_FRACTION = 0.1;
 
     private final @Nullable LongSupplier compiledMillis;
+    private final LongSupplier processMillis;
     private final Deque<Reading> readings = new ArrayDeque<>();
 
-    private record Reading(long nowMillis, long compiledMillis) {}
+    private record Reading(long nowMillis, long compiledMillis, long processMillis) {}
 
     /** Starts to monitor the compilers of this JVM. */
     public CompilationWatch() {
-        this(timeOfThisJvm());
+        this(
+                timeOfThisJvm(),
+                () -> TimeUnit.NANOSECONDS.toMillis(
+                        Objects.requireNonNullElseGet(ResourceMeter.processCpuNanos(), System::nanoTime)));
     }
 
-    /** Monitors the given source of cumulative compiler time, which is null if the time is unavailable. */
-    CompilationWatch(@Nullable LongSupplier compiledMillis) {
+    /** Monitors the cumulative time of the compilers, which is null if it is unavailable, and the CPU time of the JVM. */
+    CompilationWatch(@Nullable LongSupplier compiledMillis, LongSupplier processMillis) {
+        this.processMillis = processMillis;
         this.compiledMillis = compiledMillis;
     }
 
@@ -40,14 +46,17 @@ public final class CompilationWatch {
         if (compiledMillis == null) {
             return true;
         }
-        Reading now = new Reading(TimeUnit.NANOSECONDS.toMillis(nowNanos), compiledMillis.getAsLong());
+        Reading now = new Reading(
+                TimeUnit.NANOSECONDS.toMillis(nowNanos), compiledMillis.getAsLong(), processMillis.getAsLong());
         readings.add(now);
         Reading first = readings.element();
         if (now.nowMillis - first.nowMillis < WINDOW_MILLIS) {
             return false;
         }
         readings.remove();
-        return now.compiledMillis - first.compiledMillis < IDLE_FRACTION * (now.nowMillis - first.nowMillis);
+        // a light load uses a fraction of a core, so a compiler that is mostly idle can still dominate it
+        long baseMillis = Math.min(now.nowMillis - first.nowMillis, now.processMillis - first.processMillis);
+        return now.compiledMillis - first.compiledMillis <= SETTLED_FRACTION * baseMillis;
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,22 +60,28 @@ final class HeapProbe {
     }
 
     private OptionalLong retainedBytes(LiveHeap live, long nowNanos) {
-        long maxObjects = (Runtime.getRuntime().maxMemory() - live.bytes()) / TRAVERSAL_BYTES_PER_OBJECT;
         try {
-            return inspector.retainedBytes(new HeapInspector.Heap(
-                    nowNanos,
-                    LiveHeap.isSet("UseCompactObjectHeaders") ? 8 : 12,
-                    LiveHeap.isSet("UseCompressedOops") ? 4 : 8,
-                    live.bytesByClass(),
-                    observers,
-                    handles.stream()
-                            .map(handle -> new HeapInspector.NodeProcess(
-                                    handle.actor().node(), handle.actor().storage()))
-                            .toList(),
-                    objects -> objects < maxObjects && !termination.isOver()));
+            return inspector.retainedBytes(heap(nowNanos, live, observers, handles, termination::isOver));
         } catch (ConcurrentModificationException unreadable) {
             // a long callback is still running
             return OptionalLong.empty();
         }
+    }
+
+    /** Describes the heap for a traversal, which must stop before it exhausts the free memory. */
+    static HeapInspector.Heap heap(
+            long nowNanos, LiveHeap live, List<Object> observers, List<NodeHandle> handles, BooleanSupplier isStopped) {
+        long maxObjects = (Runtime.getRuntime().maxMemory() - live.bytes()) / TRAVERSAL_BYTES_PER_OBJECT;
+        return new HeapInspector.Heap(
+                nowNanos,
+                LiveHeap.isSet("UseCompactObjectHeaders") ? 8 : 12,
+                LiveHeap.isSet("UseCompressedOops") ? 4 : 8,
+                live.bytesByClass(),
+                observers,
+                handles.stream()
+                        .map(handle -> new HeapInspector.NodeProcess(
+                                handle.actor().node(), handle.actor().storage()))
+                        .toList(),
+                objects -> objects < maxObjects && !isStopped.getAsBoolean());
     }
 }

@@ -18,6 +18,7 @@ import dev.lockstep.realtime.NodeThreads.WorkerGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -216,6 +217,14 @@ public final class RealTimeHost implements Host, AutoCloseable {
     public SortedMap<Long, Long> pauses() {
         confinement.requireAccess();
         return monitor.pauses();
+    }
+
+    /** Returns the nodes of a run that has ended, for measuring their memory. It forces no collection. */
+    @Internal
+    public HeapInspector.Heap finalHeap() {
+        long usedBytes =
+                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        return HeapProbe.heap(nowNanos(), new LiveHeap(usedBytes, Map.of()), List.of(), handles, () -> false);
     }
 
     /** Returns how late messages were delivered since measurement began. */

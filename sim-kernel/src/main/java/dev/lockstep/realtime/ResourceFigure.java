@@ -25,7 +25,7 @@ public enum ResourceFigure {
     /** The CPU time of other processes. */
     OTHERS_CPU("other processes", Unit.CORES),
     /** The heap in use at the time of the sample, including garbage. */
-    HEAP_USED("heap", Unit.MEBIBYTES),
+    HEAP_USED("used heap", Unit.MEBIBYTES),
     /** The heap in use after the last collection; absent for a second without a collection. */
     HEAP_AFTER_COLLECTION("heap after collection", Unit.MEBIBYTES),
     /** The resident set size of the process. */
@@ -95,7 +95,11 @@ public enum ResourceFigure {
     /** The mean latency of the operations that succeeded; absent if none did. */
     LATENCY_MEAN("mean latency", Unit.MILLIS),
     /** The highest latency of those operations. */
-    LATENCY_MAX("max latency", Unit.MILLIS);
+    LATENCY_MAX("max latency", Unit.MILLIS),
+    /** The heap allocation of all replicas. */
+    REPLICAS_ALLOCATED("allocated by replicas", Unit.MEBIBYTES_PER_SECOND),
+    /** The heap allocation of all replicas per successful operation. */
+    OPERATION_REPLICAS_ALLOCATED("allocated by replicas", Unit.BYTES_PER_OPERATION);
 
     private final String label;
     private final Unit unit;

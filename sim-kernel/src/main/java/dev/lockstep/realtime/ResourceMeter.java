@@ -162,7 +162,7 @@ final class ResourceMeter {
         return all;
     }
 
-    private static @Nullable Long processCpuNanos() {
+    static @Nullable Long processCpuNanos() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean bean) {
             long nanos = bean.getProcessCpuTime();
             return nanos < 0 ? null : nanos;

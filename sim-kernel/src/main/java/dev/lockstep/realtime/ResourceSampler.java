@@ -170,6 +170,7 @@ final class ResourceSampler implements Runnable {
         ThreadUse clients = use.clients() == null ? new ThreadUse(0L, 0L) : use.clients();
         put(figures, ResourceFigure.PROCESS_CPU, use.processCpuNanos(), nanos);
         put(figures, ResourceFigure.REPLICAS_CPU, replicas.cpuNanos(), nanos);
+        put(figures, ResourceFigure.REPLICAS_ALLOCATED, replicas.allocatedBytes(), seconds * MEBIBYTE);
         put(figures, ResourceFigure.CLIENTS_CPU, clients.cpuNanos(), nanos);
         put(figures, ResourceFigure.NETWORK_CPU, use.network().cpuNanos(), nanos);
         put(figures, ResourceFigure.OBSERVERS_CPU, use.conductor().cpuNanos(), nanos);
@@ -223,6 +224,7 @@ final class ResourceSampler implements Runnable {
         perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_REPLICAS_CPU, ResourceFigure.REPLICAS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_ALLOCATED, ResourceFigure.ALLOCATED, MEBIBYTE);
+        perOperation(figures, ResourceFigure.OPERATION_REPLICAS_ALLOCATED, ResourceFigure.REPLICAS_ALLOCATED, MEBIBYTE);
         perOperation(figures, ResourceFigure.OPERATION_SOCKETS, ResourceFigure.SOCKETS, MEBIBYTE);
         perOperation(figures, ResourceFigure.OPERATION_WRITTEN, ResourceFigure.WRITTEN, MEBIBYTE);
         perOperation(figures, ResourceFigure.OPERATION_FSYNCS, ResourceFigure.FSYNCS, 1);

@@ -9,6 +9,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.realtime.Disks;
 import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
@@ -17,6 +18,7 @@ import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RealProcedure;
 import dev.lockstep.sweep.Seeds;
@@ -32,21 +34,24 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Measures one cell on real threads, and simulates it. */
 final class RealCellRunner {
 
-    private static final String THRESHOLD = "threshold";
+    static final String THRESHOLD = "threshold";
 
     private final Cell cell;
     private final Scenario scenario;
     private final Seeds seeds;
     private final RealThreads options;
+    /** Only validates the thresholds against the metrics of this cell. */
     private final Thresholds thresholds;
+
     private final RealProcedure procedure;
     private final List<String> notes = new ArrayList<>();
     private final List<RealResult> results = new ArrayList<>();
+
+    private record Attempt(RealResult result, WindowWatch windows) {}
 
     private RealCellRunner(Cell cell, Seeds seeds, Setup setup, RealThreads options) {
         this.cell = cell;
@@ -106,38 +111,31 @@ final class RealCellRunner {
         }
     }
 
-    List<String> notes() {
-        return notes;
-    }
-
     Duration duration() {
         return scenario.duration().multipliedBy(seeds.count());
     }
 
-    Duration longestWarmUp() {
-        if (options.warmUp != null) {
-            return Duration.ZERO;
-        }
-        return scenario.duration().compareTo(WarmUp.LONGEST) < 0 ? scenario.duration() : WarmUp.LONGEST;
-    }
-
-    /** Warms up and executes each seed. {@code step} announces a step, and returns its listener. */
-    void measure(Function<String, ProgressListener> step) {
+    /**
+     * Warms up and executes each seed.
+     *
+     * @param log names the runs, and has the thresholds of all cells
+     * @param step announces a step, and returns its listener
+     */
+    void measure(RunLog log, Function<String, ProgressListener> step) {
+        JitSettling settling = new JitSettling(this::print);
         if (options.warmUp == null) {
             ProgressListener progress = step.apply("warm-up");
-            print(RealProcedure.warmUp(
-                    new WarmUp(scenario, seeds.at(0), options.machinery(null), WarmUp.LONGEST), progress));
+            settling.warmedUp(
+                    new WarmUp(scenario, seeds.at(0), options.machinery(null), WarmUp.LONGEST).execute(progress));
         }
-        for (int i = 0; i < seeds.count(); i++) {
-            long seed = seeds.at(i);
-            ProgressListener progress = step.apply("seed " + seed);
-            // the garbage of earlier runs would inflate the first pauses
-            HeapUse.collected();
-            RealResult result = options.directory == null
-                    ? execute(seed, null, progress)
-                    : executeWithFiles(seed, options.directory, progress);
-            result.whyInvalid().ifPresent(reason -> print("seed " + seed + " is invalid: " + reason));
-            results.add(result);
+        while (results.size() < seeds.count()) {
+            long seed = seeds.at(results.size());
+            Attempt attempt = execute(seed, log.thresholds(), step.apply("seed " + seed));
+            if (options.warmUp != null || !settling.discards(attempt.result)) {
+                log.thresholds().add(attempt.result.asRunResult(), attempt.windows, log.name(cell, seed));
+                attempt.result.whyInvalid().ifPresent(reason -> print("seed " + seed + " is invalid: " + reason));
+                results.add(attempt.result);
+            }
         }
     }
 
@@ -154,23 +152,22 @@ final class RealCellRunner {
                             progress,
                             Thread.currentThread()::isInterrupted)));
         }
-        return new RealCell(cell, runs, thresholds);
+        return new RealCell(cell, runs, notes);
     }
 
-    private RealResult execute(long seed, @Nullable Disks disks, ProgressListener progress) {
-        RealRun run = procedure.prepare(seed, () -> options.machinery(disks));
-        WindowWatch windows = thresholds.watch(run, alert -> print(alert.text()));
-        RealResult result = run.executeQuietly(progress);
-        thresholds.add(result.asRunResult(), windows, "seed " + seed);
-        return result;
-    }
-
-    private RealResult executeWithFiles(long seed, Path parent, ProgressListener progress) {
-        Path directory = newDirectory(parent);
+    private Attempt execute(long seed, Thresholds bounds, ProgressListener progress) {
+        // the garbage of earlier runs would inflate the first pauses
+        HeapUse.collected();
+        Path directory = options.directory == null ? null : newDirectory(options.directory);
         try {
-            return execute(seed, RealArtifact.files(directory, scenario.protocol(), seed), progress);
+            Disks disks = directory == null ? null : RealArtifact.files(directory, scenario.protocol(), seed);
+            RealRun run = procedure.prepare(seed, () -> options.machinery(disks));
+            WindowWatch windows = bounds.watch(run, alert -> print(alert.text()));
+            return new Attempt(run.executeQuietly(progress), windows);
         } finally {
-            delete(directory);
+            if (directory != null) {
+                delete(directory);
+            }
         }
     }
 

@@ -2,11 +2,10 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.RealGridReport;
-import dev.lockstep.report.Summary;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.RealOutcome;
+import dev.lockstep.report.SetUpText;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
@@ -15,8 +14,7 @@ import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.SweepPlan;
-import java.io.PrintStream;
-import java.util.Collection;
+import dev.lockstep.threshold.Thresholds;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -33,15 +31,13 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     private final Grid grid;
     private final List<RealCell> cells;
     private final MetricRegistry registry;
-    private final List<String> heading;
-    private final RealGridReport report;
+    private final Outcome outcome;
 
-    RealThreadsResult(Setup setup, List<RealCell> cells, MetricRegistry registry, List<String> heading) {
+    RealThreadsResult(Setup setup, List<RealCell> cells, MetricRegistry registry, Thresholds thresholds) {
         this.grid = setup.grid;
         this.cells = cells;
         this.registry = registry;
-        this.heading = heading;
-        this.report = new RealGridReport(cells, setup.metrics, registry);
+        this.outcome = RealOutcome.of(cells, thresholds, setup.metrics, registry);
     }
 
     static RealThreadsResult run(Setup setup, RealThreads options) {
@@ -57,9 +53,13 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
                 .reduce(MetricRegistry.common(), MetricRegistry::and);
         setup.metrics.forEach(registry::require);
         RealGridRunner runner = new RealGridRunner(plan, setup, options);
-        RealThreadsResult result = new RealThreadsResult(setup, runner.run(), registry, runner.heading());
-        // also for a caller that neither prints nor asserts
-        result.whyNotPassed().ifPresent(explanation -> System.err.println("lockstep: " + explanation));
+        Thresholds thresholds = Thresholds.parse(RealCellRunner.THRESHOLD, setup.thresholds, registry);
+        RealThreadsResult result = new RealThreadsResult(setup, runner.run(thresholds), registry, thresholds);
+        result.outcome.summary().setUp(SetUpText.of(plan) + ", on real threads");
+        if (result.outcome.status() != Outcome.Status.PASSED) {
+            // also for a caller that neither prints nor asserts
+            System.err.println("lockstep: " + String.join("\n", result.outcome.findings()));
+        }
         return result;
     }
 
@@ -90,7 +90,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
 
     /** Returns the verdict of all checks, on real threads and in virtual time. It ignores thresholds and interference. */
     public CheckStatus status() {
-        return report.status();
+        return outcome.log().checks().status();
     }
 
     /** Returns whether no interference from other processes was detected. Only Linux reveals it. */
@@ -99,42 +99,13 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        heading.forEach(out::println);
+    Outcome outcome() {
+        return outcome;
     }
 
     @Override
-    List<Verdict> verdicts() {
-        return report.verdicts();
-    }
-
-    @Override
-    Summary summary() {
-        return report.summary();
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        report.print(out);
-    }
-
-    @Override
-    Page page(String command) {
-        return report.page(command);
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return cells.stream()
-                .map(cell -> cell.cell().scenario().effectiveRevision())
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        return report.whyNotPassed();
+    int mainSections() {
+        return 1;
     }
 
     /**
@@ -232,9 +203,7 @@ public final class RealThreadsResult extends StudyResult<RealThreadsResult> {
 
         private AssertionError unsound(RealCell cell) {
             return new AssertionError(cell.name() + " has no valid metrics: "
-                    + new RealGridReport(List.of(cell), List.of(), registry)
-                            .whyNotPassed()
-                            .orElseThrow());
+                    + String.join("\n", RealOutcome.of(cell, Thresholds.none()).findings()));
         }
     }
 }

@@ -13,11 +13,11 @@ final class CryptographyNote {
         return switch (real.cryptography()) {
             case NONE -> List.of();
             case OMITTED ->
-                List.of("Signatures, MACs and digests are omitted, on real threads and in the compared simulation."
-                        + " --cryptography executes them. In Java, use withCryptography.");
+                List.of("signatures, MACs and digests are omitted, also in virtual time; --cryptography executes them"
+                        + " (in Java, withCryptography)");
             case EXECUTED ->
-                List.of("Signatures, MACs and digests were executed with the JDK's algorithms. The simulation charges"
-                        + " replicas their modeled costs, which 'lockstep calibrate' measures, and clients nothing.");
+                List.of("signatures, MACs and digests were executed with the JDK's algorithms; the simulation charges"
+                        + " replicas their modeled costs, which 'lockstep calibrate' measures, and clients nothing");
         };
     }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.IneffectiveFaults.Count;
 import dev.lockstep.scenario.NoteCounts;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Reports faults and overrides that had no effect, in the same words for every command. Generated faults are only counted. */
 @Internal
@@ -43,21 +41,6 @@ public final class FaultNotes {
         List<FaultWindow> exits = faults.stream().filter(NodeExits::isExit).toList();
         String more = exits.size() > 1 ? "; " + ReportNumbers.counted(exits.size() - 1, "more exit") : "";
         return exits.isEmpty() ? List.of() : List.of("note: " + exits.get(0).fault() + more);
-    }
-
-    /** Returns the notes for a run on real threads and its simulation, labelled where they differ. */
-    static List<String> of(Comparison comparison) {
-        List<String> real = new ArrayList<>(of(comparison.real().faults()));
-        real.addAll(RealWindow.notes(comparison.real().asRunResult()));
-        List<String> virtual = new ArrayList<>(of(comparison.virtual().result().faults()));
-        virtual.addAll(RealWindow.notes(comparison.virtual().result()));
-        return Stream.concat(
-                        real.stream()
-                                .map(note -> virtual.contains(note)
-                                        ? note
-                                        : note + " (" + comparison.real().hostName() + ")"),
-                        virtual.stream().filter(note -> !real.contains(note)).map(note -> note + " (virtual time)"))
-                .toList();
     }
 
     /** Returns the notes for multiple runs. */

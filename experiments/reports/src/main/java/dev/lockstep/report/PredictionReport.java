@@ -4,15 +4,13 @@ import com.google.common.base.Strings;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Page;
+import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.Violation;
+import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,69 +28,35 @@ public final class PredictionReport {
 
     private PredictionReport() {}
 
-    /** Returns the verdicts of both runs, the errors and any caveats. */
-    public static Summary summary(Comparison comparison) {
-        Summary summary = new Summary();
-        verdicts(comparison).forEach(summary::verdict);
-        return summary.findings(violations(comparison))
-                .checks(CheckSummary.of(comparison.real().checks()))
-                .results(table(comparison))
-                .results(new RealMetrics(comparison).caveats())
-                .results(FaultNotes.of(comparison));
-    }
-
-    /** Prints the errors, both latency distributions, and any caveats. */
-    public static void print(Comparison comparison, PrintStream out) {
-        content(comparison).print(out);
-    }
-
-    private static Report content(Comparison comparison) {
-        WindowRequests real = new MeasuredRun(comparison.real().asRunResult()).requests();
-        WindowRequests virtual = new MeasuredRun(comparison.virtual().result()).requests();
-        Report report = new Report(Report.RESULT)
-                .banner(Verdicts.of(comparison.checks(), comparison.real()))
-                .table(table(comparison));
+    /** Returns the outcome of a cell with one run. Its answer is the error of each prediction. */
+    public static Outcome outcome(RealCell cell, Thresholds thresholds) {
+        Comparison run = cell.runs().get(0);
+        WindowRequests real = new MeasuredRun(run.real().asRunResult()).requests();
+        WindowRequests virtual = new MeasuredRun(run.virtual().result()).requests();
+        Report details = RealReport.details(run.real(), run.virtual().result());
         if (real.operations().succeeded() > 0 && virtual.operations().succeeded() > 0) {
-            report.gap()
+            details.gap()
                     .textOnly(
                             histograms(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram())));
         }
-        RealReport.addCharts(report.gap().prose(caveats(comparison)), comparison);
-        return report;
+        Verdict verdict = RealReport.verdict(checks(run), run.real());
+        String scope = verdict.tone() == Tone.GOOD ? " in virtual time; nothing was checked on real threads" : "";
+        Outcome outcome = new RealOutcome(List.of(cell), thresholds, PredictionReport::checks)
+                .judged(
+                        run.real().scenario() + ", predicted and measured",
+                        details,
+                        new Verdict(verdict.tone(), verdict.text() + scope));
+        outcome.summary().answer(table(run)).answer(new RealMetrics(run).limits());
+        return outcome;
     }
 
-    /** Returns the report as a page with charts. */
-    public static Page page(Scenario scenario, Comparison comparison, Thresholds thresholds, String command) {
-        return content(comparison)
-                .thresholds(thresholds)
-                .scenario(RealReport.NOT_REPRODUCIBLE, scenario)
-                .page(
-                        scenario.name() + ", predicted and measured",
-                        comparison.real().threads(),
-                        command);
-    }
-
-    private static List<String> caveats(Comparison comparison) {
-        List<String> lines = new ArrayList<>(new RealMetrics(comparison).caveats());
-        lines.addAll(FaultNotes.of(comparison));
-        lines.addAll(violations(comparison));
-        verdicts(comparison).forEach(verdict -> lines.add(verdict.text()));
-        return lines;
-    }
-
-    private static List<String> violations(Comparison comparison) {
+    /** The real run has no checks, but a node can still fail in it. */
+    private static List<CheckResult> checks(Comparison run) {
         return Stream.concat(
-                        comparison.real().violations().stream().map(Violation::textOnRealThreads),
-                        comparison.virtual().result().violations().stream().map(Violation::text))
+                        run.virtual().result().checks().stream(),
+                        run.real().checks().stream()
+                                .filter(check -> check.status().compareTo(CheckStatus.PASSED) < 0))
                 .toList();
-    }
-
-    private static List<Verdict> verdicts(Comparison comparison) {
-        Verdict real = Verdicts.of(comparison.real().checks(), comparison.real());
-        Verdict virtual = Verdicts.of(comparison.virtual().result());
-        return List.of(
-                new Verdict(real.tone(), "on real threads: " + real.text()),
-                new Verdict(virtual.tone(), "in virtual time: " + virtual.text()));
     }
 
     private static TextTable table(Comparison comparison) {

@@ -1,11 +1,16 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
+import java.util.List;
 
 /** {@link RealReport} as a page, for Markdown and HTML. */
 public final class RealPage {
@@ -14,20 +19,25 @@ public final class RealPage {
 
     /** Returns the page of a run; {@code command} reproduces it. */
     public static Page of(Scenario scenario, Comparison comparison, Thresholds thresholds, String command) {
-        return page(RealReport.content(comparison).thresholds(thresholds), scenario, comparison.real(), command);
+        Outcome outcome = RealOutcome.of(RealCell.of(scenario, comparison, List.of()), thresholds);
+        return page(outcome, scenario, comparison.real(), command);
     }
 
     /** Returns the page of a stored run, without its simulation. */
     @Internal
     public static Page ofStored(Scenario scenario, RealResult result, String command) {
-        return page(RealReport.content(result), scenario, result, command);
+        Report details = RealReport.details(result, null).scenario(RealReport.notReproducible(result), scenario);
+        Outcome outcome = RealReport.alone(result, null, result.checks(), details);
+        // the table shows only the real run, which therefore stands in for the simulation
+        RealCell row =
+                RealCell.of(scenario, new Comparison(result, new Prediction(result.asRunResult(), null)), List.of());
+        new RealTable(List.of(row), new RunLog(List.of()))
+                .addTo(outcome.summary(), List.of(), MetricRegistry.ofReal(scenario));
+        return page(outcome, scenario, result, command);
     }
 
-    private static Page page(Report report, Scenario scenario, RealResult result, String command) {
-        return report.scenario(RealReport.NOT_REPRODUCIBLE.replace("real threads", result.hostName()), scenario)
-                .page(
-                        scenario.name() + " on " + result.hostName(),
-                        scenario.description() + "\nseed " + result.seed(),
-                        command);
+    private static Page page(Outcome outcome, Scenario scenario, RealResult result, String command) {
+        outcome.summary().setUp(RealOutcome.setUp(scenario, result.seed(), result.ranOnProcesses()));
+        return outcome.page(command);
     }
 }

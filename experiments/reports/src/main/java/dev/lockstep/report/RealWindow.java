@@ -15,35 +15,40 @@ import org.jspecify.annotations.Nullable;
 final class RealWindow {
     private RealWindow() {}
 
-    /** Returns the window, with that of the simulation if there is one, and the first fault that the warm-up cuts off. */
+    /** Describes the window, with that of the simulation if there is one. */
     static List<String> sentences(RealResult real, @Nullable RunResult virtual) {
-        List<String> sentences = new ArrayList<>();
         WindowResult window = real.window();
         WindowResult simulated = virtual == null ? null : virtual.window();
-        if (window != null) {
-            sentences.add("Latency and throughput cover " + text(window)
-                    + (simulated == null || text(simulated).equals(text(window))
-                            ? ""
-                            : ", and in virtual time " + text(simulated))
-                    + ".");
-        }
-        real.faults().stream()
-                .filter(FaultWindow::hadEffect)
-                .filter(fault -> fault.fromSeconds() < real.measuredFromSeconds())
-                .findFirst()
-                .ifPresent(fault -> sentences.add(String.format(
-                        Locale.ROOT,
-                        "The fault \"%s\" began in the warm-up, so its effect on requests before %.2f s is not measured.",
-                        fault.fault(),
-                        real.measuredFromSeconds())));
-        return sentences;
+        return window == null
+                ? List.of()
+                : List.of("Latency and throughput cover " + text(window)
+                        + (simulated == null || text(simulated).equals(text(window))
+                                ? ""
+                                : ", and in virtual time " + text(simulated))
+                        + ".");
     }
 
-    /** Returns the notes of a real run or its simulation. The {@link #sentences} already report an empty window. */
+    /** Returns a note on the first fault that the warm-up cuts off, if there is one. */
+    static List<String> faultInWarmUp(RealResult real) {
+        return real.faults().stream()
+                .filter(FaultWindow::hadEffect)
+                .filter(fault -> fault.fromSeconds() < real.measuredFromSeconds())
+                .limit(1)
+                .map(fault -> String.format(
+                        Locale.ROOT,
+                        "the fault \"%s\" began in the warm-up, so its effect on requests before %.2f s is not measured",
+                        fault.fault(),
+                        real.measuredFromSeconds()))
+                .toList();
+    }
+
+    /** Returns the notes of a real run or its simulation, and of their faults. The {@link #sentences} already report an empty window. */
     static List<String> notes(RunResult result) {
-        return NoteText.lines(RunNotes.of(result).all().stream()
+        List<String> notes = new ArrayList<>(FaultNotes.of(result.faults()));
+        notes.addAll(NoteText.lines(RunNotes.of(result).all().stream()
                 .filter(note -> note.kind() != RunNote.Kind.TOO_SHORT)
-                .toList());
+                .toList()));
+        return notes;
     }
 
     private static String text(WindowResult window) {

@@ -1,25 +1,31 @@
 package dev.lockstep.report;
 
-import com.google.common.base.Strings;
-import dev.lockstep.data.NumberFormats;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.page.Block;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Headlines;
 import dev.lockstep.page.Headlines.Item;
 import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.sweep.EstimateText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a report on real threads or processes opens with: the main resources, and their charts. */
+/** The main resources of a run on real threads or processes: cards with a chart each, and the totals. */
 final class ResourceSummary {
-    private static final int DIGITS = 3;
 
     private final RealResult real;
     private final Map<String, Double> values;
+
+    /** A card and the chart of the same quantity. */
+    private record Panel(Item card, Optional<Chart> chart) {}
 
     ResourceSummary(RealResult real) {
         this.real = real;
@@ -27,95 +33,101 @@ final class ResourceSummary {
     }
 
     void addTo(Report report) {
-        if (real.resources() == null) {
-            return;
+        ResourceUse use = real.resources();
+        if (use != null) {
+            report.highlights(() -> costs(use.replicas().size()))
+                    .highlights(this::collector)
+                    .section("Resources")
+                    .gap()
+                    .add(totals());
         }
-        List<Item> items = List.of(
-                cost("CPU per op", ResourceValues.REPLICAS_CPU, ResourceValues.CPU, " us"),
-                cost("allocation per op", ResourceValues.REPLICAS_ALLOCATED, ResourceValues.ALLOCATED, " B"),
-                item("live heap", ResourceValues.LIVE_HEAP, " MiB", "peak, " + scope()),
-                new LeakText(real).headline(),
-                pauses(),
-                item("threads", ResourceValues.THREADS, "", "peak, " + scope()));
-        report.gap()
-                .textOnly(lines(items))
-                .highlights(() -> List.of(new Headlines(items)))
-                .highlights(this::charts);
     }
 
-    private static List<String> lines(List<Item> items) {
-        int labels =
-                items.stream().mapToInt(item -> item.label().length()).max().orElse(0);
-        int values =
-                items.stream().mapToInt(item -> item.value().length()).max().orElse(0);
-        return items.stream()
-                .map(item -> Strings.padEnd(item.label(), labels + 2, ' ')
-                        + Strings.padEnd(item.value(), values + 2, ' ')
-                        + item.note())
-                .toList();
+    private List<Block> costs(int replicas) {
+        String note = "mean over " + ReportNumbers.counted(replicas, "replica");
+        boolean hasOperations = real.operations().succeeded() > 0;
+        return row(
+                panel(
+                        "CPU per replica",
+                        hasOperations ? ResourceValues.CPU_PER_REPLICA : ResourceValues.CORES_PER_REPLICA,
+                        hasOperations ? ResourceFigure.OPERATION_REPLICAS_CPU : ResourceFigure.REPLICAS_CPU,
+                        replicas,
+                        note),
+                panel(
+                        "allocation per replica",
+                        hasOperations
+                                ? ResourceValues.ALLOCATED_PER_REPLICA
+                                : ResourceValues.ALLOCATION_RATE_PER_REPLICA,
+                        hasOperations ? ResourceFigure.OPERATION_REPLICAS_ALLOCATED : ResourceFigure.REPLICAS_ALLOCATED,
+                        replicas,
+                        note));
+    }
+
+    private List<Block> collector() {
+        String note = "mean, " + scope();
+        return row(
+                mean("used heap", ResourceFigure.HEAP_USED, note + ", including garbage" + distortion()),
+                mean("GC pauses", ResourceFigure.PAUSED, note + distortion()));
+    }
+
+    private Panel mean(String label, ResourceFigure figure, String note) {
+        return panel(label, ResourceValues.name(figure), figure, 1, note);
+    }
+
+    private Panel panel(String label, String name, ResourceFigure figure, int divisor, String note) {
+        return new Panel(
+                new Item(label, text(name, figure.unit().text()), values.containsKey(name) ? note : "not measured"),
+                new TimeCharts(real.asRunResult(), "time").resource(label, figure, divisor, real));
+    }
+
+    private static List<Block> row(Panel left, Panel right) {
+        List<Block> blocks = new ArrayList<>(List.of(new Headlines(List.of(left.card, right.card))));
+        blocks.addAll(Report.inGrid(
+                Stream.concat(left.chart.stream(), right.chart.stream()).toList()));
+        return blocks;
+    }
+
+    private Facts totals() {
+        Item trend = new LeakText(real).headline();
+        return new Facts(List.of(
+                cost("CPU", ResourceValues.REPLICAS_CPU, ResourceValues.CPU, "us"),
+                cost("allocation", ResourceValues.REPLICAS_ALLOCATED, ResourceValues.ALLOCATED, "B"),
+                fact("live heap", ResourceValues.LIVE_HEAP, "MiB", "at the peak, " + scope()),
+                new Fact(trend.label(), trend.value() + " " + trend.note()),
+                pauses(),
+                fact("thread count", ResourceValues.THREADS, "", "at the peak, " + scope())));
     }
 
     private String scope() {
         return real.ranOnProcesses() ? "all servers" : "whole JVM";
     }
 
+    private String distortion() {
+        return HeapProbing.distorts(ResourceValues.PAUSED, real.asRunResult()) ? "; distorted by the leak check" : "";
+    }
+
     /** Virtual threads have only the total. */
-    private Item cost(String label, String ofReplicas, String total, String unit) {
+    private Fact cost(String label, String ofReplicas, String total, String unit) {
         return real.ranOnProcesses() || !values.containsKey(ofReplicas)
-                ? item(label, total, unit, scope())
-                : item(label, ofReplicas, unit, "all replicas; " + text(total, unit) + " in total");
+                ? fact(label, total, unit, "per operation, " + scope())
+                : fact(label, ofReplicas, unit, "per operation, all replicas; " + text(total, unit) + ", whole JVM");
     }
 
-    private Item pauses() {
+    private Fact pauses() {
         Double count = values.get(ResourceValues.PAUSES);
-        String note = count == null || !values.containsKey(ResourceValues.LONGEST_PAUSE)
+        String note = count == null || count == 0 || !values.containsKey(ResourceValues.LONGEST_PAUSE)
                 ? "in total"
-                : count == 0
-                        ? "none"
-                        : "in " + ReportNumbers.counted(count.longValue(), "pause") + "; longest "
-                                + text(ResourceValues.LONGEST_PAUSE, " ms");
-        boolean isProbed = HeapProbing.distorts(ResourceValues.PAUSED, real.asRunResult());
-        return item(
-                "GC pauses", ResourceValues.PAUSED, " ms", note + (isProbed ? "; distorted by the leak check" : ""));
+                : "in " + ReportNumbers.counted(count.longValue(), "pause") + "; longest "
+                        + text(ResourceValues.LONGEST_PAUSE, "ms");
+        return fact("GC pauses", ResourceValues.PAUSED, "ms", note + distortion());
     }
 
-    private Item item(String label, String name, String unit, String note) {
-        return new Item(label, text(name, unit), values.containsKey(name) ? note : "not measured");
+    private Fact fact(String label, String name, String unit, String note) {
+        return new Fact(label, values.containsKey(name) ? text(name, unit) + " " + note : "not measured");
     }
 
     private String text(String name, String unit) {
         Double value = values.get(name);
-        if (value == null) {
-            return ReportNumbers.NONE;
-        }
-        return (value >= 100 ? ReportNumbers.integer(Math.round(value)) : NumberFormats.significant(value, DIGITS))
-                + unit;
-    }
-
-    private List<Block> charts() {
-        TimeCharts time = new TimeCharts(real.asRunResult(), "time");
-        return Report.inGrid(Stream.of(
-                        time.resource(
-                                "CPU per operation",
-                                "CPU, all replicas",
-                                List.of(ResourceFigure.OPERATION_REPLICAS_CPU),
-                                real),
-                        time.resource(
-                                "Allocation per operation",
-                                "allocation, " + scope(),
-                                List.of(ResourceFigure.OPERATION_ALLOCATED),
-                                real),
-                        time.resource(
-                                "Heap",
-                                "heap",
-                                List.of(
-                                        ResourceFigure.LIVE_HEAP,
-                                        ResourceFigure.RETAINED_HEAP,
-                                        ResourceFigure.HEAP_USED),
-                                real),
-                        time.resource("GC pauses", "paused", List.of(ResourceFigure.PAUSED), real),
-                        time.resource("Threads", "threads", List.of(ResourceFigure.THREADS), real))
-                .flatMap(Optional::stream)
-                .toList());
+        return value == null ? ReportNumbers.NONE : (EstimateText.of(value) + " " + unit).strip();
     }
 }

@@ -6,7 +6,6 @@ import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
-import dev.lockstep.page.TextWriter;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -102,13 +101,6 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 timeline.rows(result.faults()), FaultRows.of(result.faults()).size());
     }
 
-    /** Returns the lines on latency, throughput and availability, and the counts of the operations. */
-    static List<String> operations(RunResult result) {
-        List<String> lines = new ArrayList<>(TextWriter.lines(new Facts(ofClients(result))));
-        lines.addAll(TextWriter.lines(outcomes(result)));
-        return lines;
-    }
-
     private static boolean hasOperations(RunResult result) {
         return result.operations().invoked() > 0;
     }
@@ -135,7 +127,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         return new Facts(facts);
     }
 
-    private static List<Fact> ofClients(RunResult result) {
+    static List<Fact> ofClients(RunResult result) {
         List<Fact> facts = new ArrayList<>();
         if (hasOperations(result)) {
             MeasuredRun measured = new MeasuredRun(result);

@@ -303,18 +303,17 @@ final class TimeCharts {
         return blocks;
     }
 
-    /** Plots resources of one unit during the measurement, unless no sample has them. */
-    Optional<Chart> resource(String title, String axis, List<ResourceFigure> figures, RealResult real) {
+    /** Plots a resource during the measurement, divided by a number such as that of the replicas, unless no sample has it. */
+    Optional<Chart> resource(String title, ResourceFigure figure, int divisor, RealResult real) {
         // the costs of the warm-up would dwarf the rest
         List<ResourceSample> samples = real.samples().stream()
                 .filter(sample -> sample.atNanos() / NANOS_PER_SECOND - 1 >= real.measuredFromSeconds())
                 .toList();
-        List<Series> series = figures.stream()
-                .map(figure -> series(figure, samples))
-                .filter(one -> !one.points().isEmpty())
+        List<Point> points = series(figure, samples).points().stream()
+                .map(point -> Point.of(point.x(), point.y() / divisor))
                 .toList();
-        ChartAxis y = ChartAxis.linear(axis, figures.get(0).unit().text());
-        return series.isEmpty() ? Optional.empty() : Optional.of(new Chart(title, time, y, series, bands));
+        ChartAxis y = ChartAxis.linear(title, figure.unit().text());
+        return points.isEmpty() ? Optional.empty() : Optional.of(chart(title, y, new Series(title, Form.LINE, points)));
     }
 
     private Series series(ResourceFigure metric, List<ResourceSample> samples) {

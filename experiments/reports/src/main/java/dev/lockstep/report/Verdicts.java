@@ -8,7 +8,6 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepResult;
@@ -17,7 +16,6 @@ import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowedOutcome;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Converts check outcomes to report blocks. */
@@ -28,30 +26,6 @@ final class Verdicts {
     /** Returns the verdict for one run. */
     static Verdict of(RunResult result) {
         return of(result.checks());
-    }
-
-    /** Returns the verdict for a run on real threads or processes. It includes a certain leak. */
-    static Verdict of(List<CheckResult> checks, RealResult real) {
-        Verdict verdict = ofChecks(checks, real);
-        return new LeakText(real)
-                .leak()
-                .map(leak -> new Verdict(
-                        verdict.tone() == Tone.BAD ? Tone.BAD : Tone.WARNING,
-                        verdict.text() + (verdict.tone() == Tone.GOOD ? ", but " : "; ") + leak))
-                .orElse(verdict);
-    }
-
-    /** A run that was interrupted has not passed. */
-    private static Verdict ofChecks(List<CheckResult> checks, RealResult real) {
-        Verdict verdict = of(checks);
-        return real.stopped().equals("STOPPED") && verdict.tone() != Tone.BAD
-                ? new Verdict(
-                        Tone.WARNING,
-                        String.format(
-                                Locale.ROOT,
-                                "no verdict: interrupted after %.1f s, in which no check failed",
-                                real.seconds()))
-                : verdict;
     }
 
     /** Returns the verdict for a list of checks. */

@@ -2,12 +2,14 @@ package dev.lockstep.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.sampling.LongerRuns;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Prediction;
@@ -18,7 +20,9 @@ import dev.lockstep.scenario.RealTimeLock;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
@@ -26,12 +30,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -89,7 +95,11 @@ class RealThreadsTest {
         assertThatThrownBy(() -> result.estimate(Metrics.THREADS)).hasMessageContaining("4 cells are selected");
         assertThatThrownBy(() -> result.where("nodes", 7)).hasMessageContaining("nodes=7 must be one of");
         result.report(directory.resolve("real.html"));
-        assertThat(directory.resolve("real.html")).content().contains("virtual time", cell + ", seed 1");
+        assertThat(directory.resolve("real.html")).content().contains("virtual time", "two", "seed 1");
+        assertThat(StudyResult.text(result::printSummary).lines())
+                .allMatch(line -> line.length() <= 100)
+                .filteredOn(line -> line.matches(" +(\\d +two|two +\\d) .*"))
+                .hasSizeGreaterThanOrEqualTo(2);
     }
 
     @Test
@@ -127,8 +137,59 @@ class RealThreadsTest {
         RealThreadsResult busy = resultOf(
                 passedRun(real, 1, 0), passedRun(real, 2, Duration.ofHours(1).toNanos()));
         assertThat(busy.isValid()).isFalse();
-        assertThatThrownBy(busy::assertPassed).hasMessageContaining("seed 2: The comparison is invalid");
+        assertThatThrownBy(busy::assertPassed).hasMessageStartingWith("INVALID TIMINGS in 1 of 2 runs");
+        assertThat(busy.toString()).startsWith("INVALID TIMINGS").containsPattern("seed 2:\\RINVALID TIMINGS");
+        assertThat(StudyResult.text(busy::printSummary)).containsPattern("\\d +invalid");
         assertThatThrownBy(() -> busy.estimate(Metrics.LIVE_HEAP)).hasMessageContaining("other processes were busy");
+    }
+
+    @Test
+    void theCostsOfAReplicaAreItsPartOfTheTotalAndExcludeTheRestOfTheJvm() {
+        RealResult real = LongerRuns.until(
+                result -> result.operations().succeeded() > 0,
+                ECHO.duration(),
+                duration -> new RealRun(
+                                ECHO.toBuilder().duration(duration).build(), 1, Threads.perReplica(), Duration.ZERO)
+                        .execute());
+
+        assertThat(3 * Metrics.value(real, Metrics.REPLICA_CPU_PER_OPERATION).orElseThrow())
+                .isCloseTo(
+                        Metrics.value(real, Metrics.MEASURED_CPU_PER_OPERATION).orElseThrow(), within(1e-6));
+        assertThat(3
+                        * Metrics.value(real, Metrics.REPLICA_ALLOCATION_PER_OPERATION)
+                                .orElseThrow())
+                .isCloseTo(Metrics.value(real, Metrics.ALLOCATION_PER_OPERATION).orElseThrow(), within(1e-6));
+        assertThat(Metrics.value(real, Metrics.REPLICA_HEAP).orElseThrow()).isStrictlyBetween(0.0, 0.01);
+    }
+
+    @Test
+    void aRunThatStillCompilesIsRepeatedWithinTheLimitUnlessItFoundSomething() {
+        RealResult real = new RealRun(ECHO, 1, Threads.perReplica(), Duration.ZERO).execute();
+        List<String> lines = new ArrayList<>();
+        JitSettling settling = new JitSettling(lines::add);
+        settling.warmedUp(new WarmUp.Outcome(15, true));
+
+        assertThat(settling.discards(compiling(real, 20, 10, tree -> {}))).isFalse();
+        assertThat(settling.discards(compiling(real, 1, 30, tree -> {}))).isFalse();
+        assertThat(settling.discards(compiling(real, 20, 30, tree -> tree.put("stopped", "VIOLATION"))))
+                .isFalse();
+        assertThat(settling.discards(compiling(real, 20, 30, tree -> tree.put("stopped", "STOPPED"))))
+                .isFalse();
+        assertThat(Stream.generate(() -> settling.discards(compiling(real, 20, 30, tree -> {})))
+                        .limit(3))
+                .containsExactly(true, true, false);
+        assertThat(lines).last().asString().contains("took 30 %", "55 of at most 60 s");
+    }
+
+    private static RealResult compiling(RealResult real, int seconds, int percent, Consumer<ObjectNode> change) {
+        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(real);
+        tree.put("seconds", seconds);
+        ((ObjectNode) tree.get("resources")).put("processCpuNanos", 100);
+        ((ObjectNode) tree.at("/resources/system"))
+                .put("compilerNanos", percent)
+                .put("othersNanos", 0);
+        change.accept(tree);
+        return LockstepMapper.json().bind(tree, RealResult.class);
     }
 
     @Test
@@ -208,7 +269,7 @@ class RealThreadsTest {
     }
 
     private static RealThreadsResult resultOf(Comparison... runs) {
-        RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(runs), Thresholds.none());
-        return new RealThreadsResult(BASE.setup, List.of(cell), MetricRegistry.ofReal(ECHO), List.of());
+        RealCell cell = new RealCell(Cell.of(0, Map.of(), ECHO), List.of(runs), List.of());
+        return new RealThreadsResult(BASE.setup, List.of(cell), MetricRegistry.ofReal(ECHO), Thresholds.none());
     }
 }

@@ -4,18 +4,22 @@ import com.google.common.collect.Sets;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Storage;
+import dev.lockstep.realtime.HeapInspector;
 import dev.lockstep.replication.KeyValueStateMachine;
 import dev.lockstep.statemachine.KeyValueState;
 import dev.lockstep.statemachine.KeyValueStore;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,7 @@ public final class NodeSizes {
     private final Set<Class<?>> classes = Sets.newIdentityHashSet();
     private final boolean readsClosedFields;
     private Consumer<Set<Object>> listener = objects -> {};
+    private LongPredicate mayContinue = references -> true;
     private long work;
 
     /** Creates an instance whose sizes do not depend on the options of the JVM. */
@@ -55,6 +60,27 @@ public final class NodeSizes {
     /** Returns an instance that sees no content in most JDK objects, as the memory limits of older revisions do. */
     public static NodeSizes withoutClosedFields() {
         return new NodeSizes(HeapLayout.MODEL, false);
+    }
+
+    /**
+     * Returns the mean size of the replicas that are up, in this JVM's layout. It excludes their storage, which stands for a
+     * disk. Empty if none is up, or a part of any cannot be read.
+     */
+    public static OptionalDouble meanBytes(HeapInspector.Heap heap, int replicas) {
+        NodeSizes meter = new NodeSizes(new HeapLayout(heap.headerBytes(), heap.referenceBytes(), false));
+        meter.mayContinue = heap.mayContinue();
+        List<Long> sizes = new ArrayList<>();
+        for (HeapInspector.NodeProcess process : heap.processes().subList(0, replicas)) {
+            Node node = process.node();
+            if (node != null) {
+                Optional<FieldSize> size = hasThreads(node) ? Optional.empty() : meter.of(node, null);
+                if (size.isEmpty() || size.get().unread().isPresent()) {
+                    return OptionalDouble.empty();
+                }
+                sizes.add(size.get().totalBytes());
+            }
+        }
+        return sizes.stream().mapToLong(Long::longValue).average();
     }
 
     /** Passes on the objects that each measurement reaches. */
@@ -90,7 +116,8 @@ public final class NodeSizes {
         if (statics != null) {
             statics.forEach(graph.withoutViews()::add);
         }
-        Optional<FieldSize> sizes = graph.measure(references -> references < MAX_REFERENCES);
+        Optional<FieldSize> sizes =
+                graph.measure(references -> references < MAX_REFERENCES && mayContinue.test(references));
         work += graph.work();
         listener.accept(graph.objects());
         if (statics != null) {

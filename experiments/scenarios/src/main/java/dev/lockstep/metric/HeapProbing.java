@@ -19,6 +19,9 @@ public final class HeapProbing {
     /** Why a probed run has no usable value for the garbage collector. */
     public static final String DISTORTED = "the leak check forced collections, which distort it";
 
+    /** On real processes, these need one probe. */
+    static final Set<String> SIZES = Set.of(ResourceValues.LIVE_HEAP, ResourceValues.HEAP_PER_REPLICA);
+
     private static final Set<String> OF_PROBES = Set.of(
             ResourceValues.HEAP_TREND,
             ResourceValues.HEAP_TREND_ERROR,
@@ -61,7 +64,7 @@ public final class HeapProbing {
     public static boolean isRequiredFor(String name, boolean hasProcesses) {
         return OF_PROBES.contains(name)
                 || ProcessMetric.named(name).filter(ProcessMetric::isProbed).isPresent()
-                || (hasProcesses && name.equals(ResourceValues.LIVE_HEAP));
+                || (hasProcesses && SIZES.contains(name));
     }
 
     /** Returns whether a metric describes garbage collection, and the run was probed while it was measured. */

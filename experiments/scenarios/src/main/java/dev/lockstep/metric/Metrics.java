@@ -131,6 +131,15 @@ public final class Metrics {
     /** Bytes that all replicas allocated per operation. Only a {@link RealResult} has it. */
     public static final Metric ALLOCATION_PER_OPERATION = resource(ResourceValues.REPLICAS_ALLOCATED);
 
+    /** Measured CPU time per operation in microseconds, as a mean over the replicas. Only a {@link RealResult} has it. */
+    public static final Metric REPLICA_CPU_PER_OPERATION = resource(ResourceValues.CPU_PER_REPLICA);
+
+    /** Bytes allocated per operation, as a mean over the replicas. Only a {@link RealResult} has it. */
+    public static final Metric REPLICA_ALLOCATION_PER_OPERATION = resource(ResourceValues.ALLOCATED_PER_REPLICA);
+
+    /** MiB of heap that a replica retains at the end, as a mean over those that are up. Only a {@link RealResult} has it. */
+    public static final Metric REPLICA_HEAP = resource(ResourceValues.HEAP_PER_REPLICA);
+
     /** Peak live heap, in MiB. Only a {@link RealResult} has it. */
     public static final Metric LIVE_HEAP = resource(ResourceValues.LIVE_HEAP);
 

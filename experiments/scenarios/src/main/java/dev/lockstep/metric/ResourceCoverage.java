@@ -35,6 +35,11 @@ public record ResourceCoverage(
             ResourceValues.REPLICAS_CPU,
             ResourceValues.ALLOCATED,
             ResourceValues.REPLICAS_ALLOCATED,
+            ResourceValues.CPU_PER_REPLICA,
+            ResourceValues.ALLOCATED_PER_REPLICA,
+            ResourceValues.CORES_PER_REPLICA,
+            ResourceValues.ALLOCATION_RATE_PER_REPLICA,
+            ResourceValues.HEAP_PER_REPLICA,
             ResourceValues.LIVE_HEAP,
             ResourceValues.PAUSES,
             ResourceValues.PAUSED,
@@ -104,7 +109,7 @@ public record ResourceCoverage(
         } else if (!instruments.probesHeap()) {
             return name + " requires the leak check; remove --no-leak-check";
         }
-        boolean needsOneProbe = name.equals(ResourceValues.LIVE_HEAP)
+        boolean needsOneProbe = HeapProbing.SIZES.contains(name)
                 || ProcessMetric.named(name).equals(Optional.of(ProcessMetric.LIVE_HEAP));
         return needsOneProbe ? null : tooShort(name, periodic);
     }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class ResourceMetrics {
     private static final String NO_SUCCESS = "no operation succeeded";
     private static final String NO_TREND = "less than 40 s were measured, or the leak check is off";
+    private static final String VIRTUAL = "the threads are virtual";
     private static final String UNREPORTED = "the host does not report it";
 
     /** These describe the load, the machine or Lockstep itself, and not what the protocol costs. */
@@ -35,10 +36,35 @@ public final class ResourceMetrics {
 
     private static final List<Metric> MAIN = List.of(
             Metric.number(
+                            ResourceValues.CPU_PER_REPLICA,
+                            "Microseconds of CPU time per successful operation, as a mean over the replicas.")
+                    .lowerIsBetter()
+                    .absentWhen(NO_SUCCESS + ", or " + VIRTUAL),
+            Metric.of(
+                            ResourceValues.ALLOCATED_PER_REPLICA,
+                            Metric.Unit.BYTES,
+                            "Heap allocation per successful operation, as a mean over the replicas.")
+                    .lowerIsBetter()
+                    .absentWhen(NO_SUCCESS + ", or " + VIRTUAL),
+            Metric.number(ResourceValues.CORES_PER_REPLICA, "CPU seconds per second, as a mean over the replicas.")
+                    .lowerIsBetter()
+                    .absentWhen(VIRTUAL),
+            Metric.number(
+                            ResourceValues.ALLOCATION_RATE_PER_REPLICA,
+                            "MiB per second allocated on the heap, as a mean over the replicas.")
+                    .lowerIsBetter()
+                    .absentWhen(VIRTUAL),
+            Metric.number(
+                            ResourceValues.HEAP_PER_REPLICA,
+                            "MiB of heap that a replica retains at the end, as a mean over those that are up. On real processes, the mean of the servers' peak live heaps.")
+                    .lowerIsBetter()
+                    .absentWhen(
+                            "a replica has threads of its own or is too large to traverse, or a server was not probed"),
+            Metric.number(
                             ResourceValues.REPLICAS_CPU,
                             "Microseconds of CPU time of all replicas per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen(NO_SUCCESS + ", or the threads are virtual"),
+                    .absentWhen(NO_SUCCESS + ", or " + VIRTUAL),
             Metric.number(
                             ResourceValues.CPU,
                             "Microseconds of CPU time of the whole JVM per successful operation. On real processes, of all servers.")
@@ -49,7 +75,7 @@ public final class ResourceMetrics {
                             Metric.Unit.BYTES,
                             "Heap allocation of all replicas per successful operation.")
                     .lowerIsBetter()
-                    .absentWhen(NO_SUCCESS + ", or the threads are virtual"),
+                    .absentWhen(NO_SUCCESS + ", or " + VIRTUAL),
             Metric.of(
                             ResourceValues.ALLOCATED,
                             Metric.Unit.BYTES,

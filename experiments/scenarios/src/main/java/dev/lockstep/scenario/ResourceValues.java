@@ -23,7 +23,12 @@ public final class ResourceValues {
     public static final String CPU = name(ResourceFigure.OPERATION_CPU);
     public static final String REPLICAS_CPU = name(ResourceFigure.OPERATION_REPLICAS_CPU);
     public static final String ALLOCATED = name(ResourceFigure.OPERATION_ALLOCATED);
-    public static final String REPLICAS_ALLOCATED = PREFIX + "operation_replicas_allocated_bytes";
+    public static final String REPLICAS_ALLOCATED = name(ResourceFigure.OPERATION_REPLICAS_ALLOCATED);
+    public static final String CPU_PER_REPLICA = PREFIX + "per_replica_operation_cpu_us";
+    public static final String ALLOCATED_PER_REPLICA = PREFIX + "per_replica_operation_allocated_bytes";
+    public static final String CORES_PER_REPLICA = PREFIX + "per_replica_cpu_cores";
+    public static final String ALLOCATION_RATE_PER_REPLICA = PREFIX + "per_replica_allocated_mib_per_second";
+    public static final String HEAP_PER_REPLICA = PREFIX + "per_replica_heap_mib";
     public static final String LIVE_HEAP = PREFIX + "live_heap_max_mib";
     public static final String HEAP_TREND = PREFIX + "heap_trend_mib_per_minute";
     public static final String HEAP_TREND_ERROR = PREFIX + "heap_trend_error_mib_per_minute";
@@ -65,12 +70,20 @@ public final class ResourceValues {
 
     /** Prefers totals to the means of the samples, which omit the seconds in which no operation succeeded. */
     private void addCosts(ResourceUse use) {
+        ThreadUse replicas =
+                use.replicas().stream().map(ResourceUse.NodeUse::use).reduce(new ThreadUse(0L, 0L), ThreadUse::plus);
+        double count = use.replicas().size();
+        put(CORES_PER_REPLICA, replicas.cpuNanos(), count * use.measuredNanos());
+        put(
+                ALLOCATION_RATE_PER_REPLICA,
+                replicas.allocatedBytes(),
+                count * MEBIBYTE * use.measuredNanos() / NANOS_PER_SECOND);
         long operations = result.operations().succeeded();
         if (operations == 0) {
             return;
         }
-        ThreadUse replicas =
-                use.replicas().stream().map(ResourceUse.NodeUse::use).reduce(new ThreadUse(0L, 0L), ThreadUse::plus);
+        put(CPU_PER_REPLICA, replicas.cpuNanos(), count * NANOS_PER_MICRO * operations);
+        put(ALLOCATED_PER_REPLICA, replicas.allocatedBytes(), count * operations);
         put(REPLICAS_CPU, replicas.cpuNanos(), NANOS_PER_MICRO * operations);
         put(REPLICAS_ALLOCATED, replicas.allocatedBytes(), (double) operations);
         boolean hasProcesses = result.ranOnProcesses();
@@ -104,14 +117,17 @@ public final class ResourceValues {
         });
         if (result.ranOnProcesses()) {
             // a server that was never probed makes the sum NaN, and so absent
-            values.put(
-                    LIVE_HEAP,
-                    use.replicas().stream()
-                            .mapToDouble(server -> result.measures()
-                                    .getOrDefault(ProcessMetric.LIVE_HEAP.of(server.node()), Double.NaN)
-                                    .doubleValue())
-                            .sum());
+            double sum = use.replicas().stream()
+                    .mapToDouble(server -> result.measures()
+                            .getOrDefault(ProcessMetric.LIVE_HEAP.of(server.node()), Double.NaN)
+                            .doubleValue())
+                    .sum();
+            values.put(LIVE_HEAP, sum);
+            values.put(HEAP_PER_REPLICA, sum / use.replicas().size());
         } else {
+            values.put(
+                    HEAP_PER_REPLICA,
+                    result.measures().getOrDefault(HEAP_PER_REPLICA, Double.NaN).doubleValue());
             HeapUse last = result.heap();
             DoubleStream atEnd = last == null ? DoubleStream.empty() : DoubleStream.of(last.bytes() / MEBIBYTE);
             DoubleStream.concat(measured(ResourceFigure.LIVE_HEAP), atEnd)

@@ -109,6 +109,25 @@ class RealLeakTest {
         }
     }
 
+    @Test
+    void theHeapOfAReplicaIsTheMeanOfThoseThatAreUpAndAbsentIfATraversalStops() {
+        Scenario scenario = LeakCheckTest.scenario(Keeps.LIST_IN_HELPER, "checks.leaks=false", "options.bytes=100000");
+        try (Simulation simulation = Runner.prepare(scenario, 1).simulation()) {
+            simulation.runUntil(2 * PROBE_NANOS);
+            NodeProcess up =
+                    new NodeProcess(simulation.node(1), simulation.hooks().storage(1));
+            List<NodeProcess> nodes = List.of(new NodeProcess(null, up.storage()), up, up);
+            Heap heap = new Heap(0, 12, 4, Map.of(), List.of(), nodes, objects -> true);
+            double modeled = (double)
+                    new NodeSizes().of(simulation.node(1), null).orElseThrow().totalBytes();
+
+            assertThat(NodeSizes.meanBytes(heap, 3).orElseThrow()).isBetween(0.99 * modeled, 1.01 * modeled);
+            assertThat(NodeSizes.meanBytes(heap, 1)).isEmpty();
+            assertThat(NodeSizes.meanBytes(new Heap(0, 12, 4, Map.of(), List.of(), nodes, objects -> objects < 3), 3))
+                    .isEmpty();
+        }
+    }
+
     private static RealResult shortRun() {
         Scenario scenario = LeakCheckTest.scenario(Keeps.CHAIN, "duration=200ms", "workload.openLoop.start=0s");
         return new RealRun(scenario, 1, Machinery.inMemory(Threads.perReplica()), Duration.ZERO)

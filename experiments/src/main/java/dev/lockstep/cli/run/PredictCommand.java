@@ -6,18 +6,17 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.page.Page;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.PredictionError;
 import dev.lockstep.report.PredictionReport;
-import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.FittedCosts;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,22 +99,12 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
     }
 
     @Override
-    public Summary summary(Comparison comparison) {
-        return PredictionReport.summary(comparison);
-    }
-
-    @Override
-    public void print(Comparison comparison, PrintStream out) {
-        PredictionReport.print(comparison, out);
+    public Outcome outcome(RealCell cell, Thresholds bounds) {
+        return PredictionReport.outcome(cell, bounds);
     }
 
     @Override
     public Record json(Comparison comparison) {
         return new Output(PredictionError.of(comparison), comparison.real(), comparison.virtual());
-    }
-
-    @Override
-    public Page page(Scenario scenario, Comparison comparison, Thresholds bounds, String command) {
-        return PredictionReport.page(scenario, comparison, bounds, command);
     }
 }

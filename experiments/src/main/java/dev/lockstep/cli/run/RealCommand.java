@@ -3,14 +3,12 @@ package dev.lockstep.cli.run;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.page.Page;
-import dev.lockstep.report.RealPage;
-import dev.lockstep.report.RealReport;
-import dev.lockstep.report.Summary;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.RealOutcome;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.RealCell;
 import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -45,22 +43,12 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
     }
 
     @Override
-    public Summary summary(Comparison comparison) {
-        return RealReport.summary(comparison);
-    }
-
-    @Override
-    public void print(Comparison comparison, PrintStream out) {
-        RealReport.print(comparison, out);
+    public Outcome outcome(RealCell cell, Thresholds bounds) {
+        return RealOutcome.of(cell, bounds);
     }
 
     @Override
     public Record json(Comparison comparison) {
         return comparison;
-    }
-
-    @Override
-    public Page page(Scenario scenario, Comparison comparison, Thresholds bounds, String command) {
-        return RealPage.of(scenario, comparison, bounds, command);
     }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.data.DurationText;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.hosting.UnsupportedGuestException;
@@ -11,13 +10,13 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.Metrics;
-import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.report.RealOutcome;
 import dev.lockstep.report.Summary;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Instruments;
@@ -30,13 +29,15 @@ import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
+import dev.lockstep.sweep.JitSettling;
+import dev.lockstep.sweep.RealCell;
 import dev.lockstep.sweep.RealProcedure;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowWatch;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,22 +62,21 @@ final class RealSession {
     private final Thresholds bounds;
     private final RealProcedure procedure;
     private final Instruments instruments;
-    private final Optional<String> whyUnprobed;
+    private final List<String> notes;
+    private final JitSettling settling;
 
     // each is cleared when it ends, so that the heap never holds two runs
     private volatile @Nullable RealRun run;
     private volatile @Nullable WarmUp pendingWarmUp;
 
+    private record Attempt(RealResult result, WindowWatch windows) {}
+
     /** Renders the result for a particular command. */
     interface Renderer {
 
-        Summary summary(Comparison comparison);
-
-        void print(Comparison comparison, PrintStream out);
+        Outcome outcome(RealCell cell, Thresholds bounds);
 
         Record json(Comparison comparison);
-
-        Page page(Scenario scenario, Comparison comparison, Thresholds bounds, String command);
     }
 
     /**
@@ -114,14 +114,18 @@ final class RealSession {
         Duration unmeasured = options.times.unmeasured(onThreads);
         Instruments requested = options.watch.instruments();
         bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.ofReal(onThreads));
-        whyUnprobed = HeapProbing.whyOmitted(onThreads, hasProcesses, bounds.metrics())
+        Optional<String> whyUnprobed = HeapProbing.whyOmitted(onThreads, hasProcesses, bounds.metrics())
                 .filter(reason -> requested.isSampled() && requested.probesHeap());
         instruments = whyUnprobed.isPresent() ? requested.probingHeap(false) : requested;
         procedure = new RealProcedure(onThreads, processes, unmeasured, instruments);
+        notes = new ArrayList<>(procedure.notes());
+        whyUnprobed.ifPresent(reason -> notes.add("note: the leak check is off, because " + reason + "; --threshold '"
+                + ResourceValues.HEAP_TREND + "<=0' requests it"));
+        settling = new JitSettling(session::status);
         bounds.requireCovered(procedure.coverage(options.machinery.hasSockets(), options.machinery.hasFiles()));
         session.claimOutput(options.out);
         try {
-            run = procedure.prepare(seed, () -> options.machinery.forRun(onThreads, seed, session.err()));
+            run = prepare();
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
@@ -135,20 +139,22 @@ final class RealSession {
                 : null;
     }
 
+    private RealRun prepare() {
+        return procedure.prepare(seed, () -> options.machinery.forRun(onThreads, seed, session.err()));
+    }
+
     private int run(@Nullable MetricsServer metrics, Renderer renderer) {
         session.onInterrupt(this::stop);
         Recorder recorder = session.startRecording(onThreads.name(), 2);
-        session.status("seed " + seed + "   scenario " + onThreads.name()
-                + (hasProcesses ? "   real processes for " : "   real threads for ")
-                + DurationText.format(onThreads.duration()));
+        String setUp = RealOutcome.setUp(onThreads, seed, hasProcesses);
+        new Summary().setUp(setUp).setUpLines(session.layout()).forEach(session::status);
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());
         }
-        session.notes(List.of(onThreads));
-        whyUnprobed.ifPresent(reason -> session.messages()
-                .println("note: the leak check is off, because " + reason + "; --threshold '"
-                        + ResourceValues.HEAP_TREND + "<=0' requests it"));
-        procedure.notes().forEach(session.messages()::println);
+        if (session.isJson()) {
+            session.notes(List.of(onThreads));
+            notes.forEach(session.messages()::println);
+        }
         Comparison comparison = compare(metrics);
         if (comparison == null) {
             return ExitCode.INTERRUPTED;
@@ -159,8 +165,11 @@ final class RealSession {
                 parameters,
                 comparison.virtual().result());
         recorder.add(onThreads, parameters, comparison.real());
-        report(comparison, renderer);
-        return exitCode(comparison);
+        Outcome outcome = renderer.outcome(RealCell.of(simulated, comparison, notes), bounds);
+        outcome.summary().setUp(setUp);
+        report(outcome, json(comparison, renderer));
+        int exitCode = ExitCode.of(outcome, session);
+        return exitCode == ExitCode.HELD && session.isInterrupted() ? ExitCode.INTERRUPTED : exitCode;
     }
 
     /**
@@ -197,8 +206,7 @@ final class RealSession {
                 session.err().println("interrupted: the real-thread run had not started");
                 return null;
             }
-            RealResult real = execute(Objects.requireNonNull(run), metrics);
-            run = null;
+            RealResult real = measure(metrics);
             return new Comparison(real, simulate(RealProcedure.toSimulate(simulated, real)));
         } catch (RunFailedException e) {
             throw explained(e);
@@ -210,10 +218,6 @@ final class RealSession {
             session.err().println("interrupted: " + e.getMessage());
             return null;
         }
-    }
-
-    private Scenario comparable(RealResult real) {
-        return real.cryptography().comparable(simulated);
     }
 
     private Prediction simulate(Scenario scenario) {
@@ -229,16 +233,40 @@ final class RealSession {
     }
 
     private void warmUp(WarmUp pendingWarmUp) {
-        String outcome;
+        WarmUp.Outcome outcome;
         try (ConsoleProgress progress = session.progress("warming up", ConsoleProgress.Unit.TIME)) {
-            outcome = RealProcedure.warmUp(pendingWarmUp, progress);
+            outcome = pendingWarmUp.execute(progress);
         }
-        // collect the warm-up's garbage, so that it does not inflate the run's first pauses
-        HeapUse.collected();
-        session.status(outcome);
+        settling.warmedUp(outcome);
     }
 
-    private RealResult execute(RealRun run, @Nullable MetricsServer metrics) {
+    /** Executes the run, and repeats it while the compiler is still busy. */
+    private RealResult measure(@Nullable MetricsServer metrics) {
+        boolean hasWarmedUp = options.times.warmsUpBefore() && !hasProcesses;
+        // files, profiles and exported counters would include the discarded runs
+        boolean isRepeatable = !options.machinery.hasFiles() && instruments.stacks() == null && metrics == null;
+        while (true) {
+            if (hasWarmedUp) {
+                // the garbage of earlier runs would inflate the first pauses
+                HeapUse.collected();
+            }
+            Attempt attempt = execute(Objects.requireNonNull(run), metrics);
+            if (!hasWarmedUp || !isRepeatable || session.isInterrupted() || !settling.discards(attempt.result)) {
+                bounds.add(attempt.result.asRunResult(), attempt.windows, "seed " + seed);
+                if (options.out != null) {
+                    RealFiles.writeMeasurements(options.out, Objects.requireNonNull(run), attempt.result);
+                }
+                run = null;
+                return attempt.result;
+            }
+            run = prepare();
+            if (session.isInterrupted()) {
+                stop();
+            }
+        }
+    }
+
+    private Attempt execute(RealRun run, @Nullable MetricsServer metrics) {
         if (metrics != null) {
             metrics.follow(run);
         }
@@ -266,43 +294,23 @@ final class RealSession {
             if (metrics != null) {
                 metrics.freeze();
             }
-            bounds.add(result.asRunResult(), windows, "seed " + seed);
-            if (options.out != null) {
-                RealFiles.writeMeasurements(options.out, run, result);
-            }
-            return result;
+            return new Attempt(result, windows);
         }
     }
 
-    private void report(Comparison comparison, Renderer renderer) {
+    private static ExtendedObject json(Comparison comparison, Renderer renderer) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("latencyCorrelation", LatencyCorrelation.of(comparison.real()));
         fields.put("resourceMetrics", ResourceValues.of(comparison.real()));
         fields.put("leaks", Metrics.leaks(comparison.real()));
-        ExtendedObject json = new ExtendedObject(renderer.json(comparison), fields);
-        if (session.isJson()) {
-            session.printJson(bounds.inJson(json));
-            bounds.print(session.messages());
-        } else {
-            session.printText(
-                    renderer.summary(comparison).thresholds(bounds), text -> renderer.print(comparison, text));
-        }
-        session.messages().flush();
+        return new ExtendedObject(renderer.json(comparison), fields);
+    }
+
+    private void report(Outcome outcome, ExtendedObject json) {
         if (options.out != null) {
             RealFiles.writeResult(options.out, json);
         }
-        session.writeReport(command -> renderer.page(comparable(comparison.real()), comparison, bounds, command));
+        session.print(outcome.json(() -> json));
         options.watch.write(onThreads.name(), instruments, session.messages());
-    }
-
-    private int exitCode(Comparison comparison) {
-        boolean held = comparison.real().held() && comparison.virtual().result().held();
-        if (!held || !bounds.areKept()) {
-            return ExitCode.ofFailure(
-                    CheckSummary.of(comparison.real().checks())
-                            .plus(comparison.virtual().result().checks()),
-                    session);
-        }
-        return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
     }
 }

@@ -23,8 +23,8 @@ final class RealTimes {
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
-            description = "Initial period excluded from measurement. Default: a separate warm-up runs until JIT"
-                    + " compilation settles (at most 30s), and measurement starts after the first quarter of"
+            description = "Initial period excluded from measurement. Default: warm-up runs come first until JIT"
+                    + " compilation settles (at most 60s), and measurement starts after the first quarter of"
                     + " the workload (at most 1s into it).")
     private @Nullable String warmUp;
 

@@ -46,19 +46,26 @@ class RealCommandTest {
     void realThreadsArePrintedBesideVirtualTime() {
         Output output = executeUntilServed();
         assertThat(output.exitCode).as(output.err).isZero();
-        assertThat(output.out).startsWith("seed 1   scenario echo-test   real threads for ");
+        assertThat(output.out.lines())
+                .first()
+                .asString()
+                .startsWith("echo-test: echo, 3 nodes")
+                .endsWith("seed 1, on real threads");
         assertThat(output.out)
                 .contains("real threads", "virtual time", "latency p99, ms", "node 2", "JVM total")
-                .containsPattern("Real threads reached |The comparison is invalid")
-                .contains(
-                        "including the state of the checks",
-                        "No verdict on memory leaks",
-                        "all checks held, on the record of ");
+                .containsSubsequence(
+                        "all checks held",
+                        "CPU per replica",
+                        "heap per replica",
+                        "operations invoked",
+                        "real / virtual")
+                .contains("including the state of the checks", "No verdict on memory leaks")
+                .doesNotContain("total CPU per operation");
     }
 
     @Tag("full")
     @Test
-    void aFaultOutsideTheWindowIsNotedForBothRuns() {
+    void aFaultOutsideTheWindowIsNotedOnceForBothRuns() {
         Output output = execute(
                 "--warm-up=0s",
                 "--set",
@@ -69,7 +76,8 @@ class RealCommandTest {
                 "faults=[{crash: {node: 2, at: 500ms}}]");
         assertThat(output.out)
                 .as(output.err)
-                .containsPattern("note: 1 fault began outside the measurement window.*impact\\R");
+                .containsPattern("note: 1 fault began outside the measurement window.*impact\\R")
+                .containsOnlyOnce("began outside the measurement window");
     }
 
     @Tag("full")
@@ -81,7 +89,7 @@ class RealCommandTest {
                         + " workload: {openLoop: {start: 0s}}}");
         Output output = run("real", file.toString(), "--warm-up=0s");
         assertThat(output.exitCode).as(output.err).isZero();
-        assertThat(output.out).containsPattern("note: replication.workerThreads added no threads.*\\(real threads\\)");
+        assertThat(output.out).containsPattern("note: replication.workerThreads added no threads.*on real threads");
     }
 
     @Tag("full")
@@ -151,7 +159,7 @@ class RealCommandTest {
     @Tag("full")
     @Test
     void aPoolOfThreadsServesAllReplicas() {
-        assertThat(execute("--pool", "2").out).contains("real threads for 400ms", "2 threads for all replicas");
+        assertThat(execute("--pool", "2").out).contains("400ms, seed 1, on real threads", "2 threads for all replicas");
     }
 
     @Tag("full")

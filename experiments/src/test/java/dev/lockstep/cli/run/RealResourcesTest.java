@@ -106,15 +106,16 @@ class RealResourcesTest {
     }
 
     @Test
-    void theSummaryOpensWithResourcesAndItsVerdictHasTheLeak() {
+    void aLeakIsAVerdictAndTheDetailsHaveTheTotals() {
         List<String> lines = summary(growing(80));
 
         assertThat(Metrics.leaks(growing(80))).isTrue();
         assertThat(Metrics.leaks(growing(4))).isFalse();
-        assertThat(lines.subList(0, 6))
-                .map(line -> line.substring(0, line.indexOf("  ")))
-                .containsExactly("CPU per op", "allocation per op", "live heap", "heap trend", "GC pauses", "threads");
-        assertThat(lines).last().asString().endsWith("MEMORY LEAKS: the live heap grows by 80.0 MiB per minute");
+        // only invalid timings can precede it
+        assertThat(lines.subList(0, 2)).contains("MEMORY LEAKS: the live heap grows by 80.0 MiB per minute");
+        assertThat(String.join("\n", lines))
+                .containsSubsequence(
+                        "\nCPU ", "\nallocation ", "\nlive heap ", "\nheap trend ", "\nGC pauses ", "\nthread count ");
     }
 
     @Test

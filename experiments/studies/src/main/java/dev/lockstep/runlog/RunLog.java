@@ -170,8 +170,9 @@ public final class RunLog {
         advance(result);
     }
 
-    /** Adds only the notes of a run that passed under a fault for which its protocol guarantees nothing. */
+    /** Adds only the notes of a run: one in real time, or one that passed under a fault for which its protocol guarantees nothing. */
     public synchronized void addUnchecked(Cell row, RunResult result) {
+        namesByKey.computeIfAbsent(key(row), unseen -> name(row));
         notes.add(key(row), row.scenario(), result);
         advance(result);
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Executes some cells of a sweep as {@code lockstep real} does with its defaults, and simulates the others. */
+/** Executes some cells of a sweep on real threads or processes, after a warm-up run, and simulates the others. */
 @Internal
 public final class RealArms implements RunExecutor {
     private final BitSet real;

@@ -7,8 +7,9 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.threshold.Thresholds;
+import dev.lockstep.scenario.Scenario;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,14 +17,20 @@ import java.util.stream.Stream;
 /**
  * The runs of a cell on real threads, each with its simulation.
  *
- * @param thresholds evaluated on the real runs
+ * @param notes a line for each part of the scenario that the runs did not execute as written
  */
 @Internal
-public record RealCell(Cell cell, List<Comparison> runs, Thresholds thresholds) {
+public record RealCell(Cell cell, List<Comparison> runs, List<String> notes) {
 
-    /** Copies the runs. */
+    /** Copies the lists. */
     public RealCell {
         runs = List.copyOf(runs);
+        notes = List.copyOf(notes);
+    }
+
+    /** Returns the cell of a single run. */
+    public static RealCell of(Scenario scenario, Comparison run, List<String> notes) {
+        return new RealCell(Cell.of(0, Map.of(), scenario), List.of(run), notes);
     }
 
     /** Returns the parameters of a cell, or the name of its scenario if it has none. */

@@ -5,16 +5,13 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Processes;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.WarmUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,13 +68,6 @@ public record RealProcedure(
                     "note: the library's own threads stay simulated, so this does not measure the library as it runs in production");
         }
         return notes;
-    }
-
-    /** Executes a warm-up, and returns a line that describes it. */
-    public static String warmUp(WarmUp warmUp, ProgressListener progress) {
-        WarmUp.Outcome outcome = warmUp.execute(progress);
-        String end = outcome.isCalm() ? "until JIT compilation settled" : "but JIT compilation has not settled";
-        return String.format(Locale.ROOT, "warmed up for %.1f s, %s", outcome.seconds(), end);
     }
 
     /** Returns the scenario to compare a run with. The real heap decides the leak check; a simulation would be too short. */

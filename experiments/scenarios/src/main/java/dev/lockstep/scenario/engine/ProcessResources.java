@@ -116,6 +116,7 @@ final class ProcessResources {
                 / second.seconds();
         double lockstep = own.figures().getOrDefault(ResourceFigure.PROCESS_CPU, 0.0);
         figures.put(ResourceFigure.REPLICAS_CPU, servers);
+        figures.compute(ResourceFigure.REPLICAS_ALLOCATED, (figure, absent) -> figures.get(ResourceFigure.ALLOCATED));
         figures.put(ResourceFigure.CLIENTS_CPU, clients);
         figures.put(ResourceFigure.OBSERVERS_CPU, lockstep);
         Optional.ofNullable(own.figures().get(ResourceFigure.OTHERS_CPU))

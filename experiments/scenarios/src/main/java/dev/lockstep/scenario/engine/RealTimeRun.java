@@ -12,6 +12,7 @@ import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.measure.WindowListener;
 import dev.lockstep.memory.HeapSuspects;
+import dev.lockstep.memory.NodeSizes;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.realtime.Cryptography;
 import dev.lockstep.realtime.Disks;
@@ -52,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class RealTimeRun {
 
     private static final long PROGRESS_EVERY_NANOS = 250_000_000;
+    private static final double MEBIBYTE = 1 << 20;
 
     private final RunComponents components;
     private final RunChecks checks;
@@ -240,6 +242,9 @@ public final class RealTimeRun {
         SortedMap<String, Number> metrics = new TreeMap<>(measured.values());
         if (processes != null) {
             metrics.putAll(processes.resources().metrics());
+        } else if (violation == null && !isStopped) {
+            NodeSizes.meanBytes(host.finalHeap(), components.cluster().replicas())
+                    .ifPresent(bytes -> metrics.put(ResourceValues.HEAP_PER_REPLICA, bytes / MEBIBYTE));
         }
         addCryptography(metrics);
         Optional<InvariantViolation> leak = examineHeap(metrics, usage);

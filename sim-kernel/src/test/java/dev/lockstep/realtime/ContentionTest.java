@@ -1,16 +1,12 @@
-package dev.lockstep.report;
+package dev.lockstep.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.realtime.GarbageUse;
-import dev.lockstep.realtime.ResourceUse;
-import dev.lockstep.realtime.SystemUse;
-import dev.lockstep.realtime.ThreadUse;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RealMetricsTest {
+class ContentionTest {
 
     private static final long SECOND = 1_000_000_000;
 
@@ -38,6 +34,6 @@ class RealMetricsTest {
                 garbage,
                 new ThreadUse(0L, 0L),
                 system);
-        assertThat(RealMetrics.runQueueWaitSeconds(use)).isEqualTo(expected);
+        assertThat(use.contendedNanos()).isEqualTo(expected == null ? null : Math.round(expected * SECOND));
     }
 }

@@ -1,0 +1,145 @@
+package dev.lockstep.report;
+
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Metrics;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.CryptographyUse;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.ResourceValues;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.sweep.JitSettling;
+import dev.lockstep.sweep.RealCell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of real runs: a row for each cell, with what a replica costs and what the clients saw. */
+final class RealTable {
+
+    private static final ImmutableMap<String, String> LABELS = ImmutableMap.<String, String>builder()
+            .put(ResourceValues.CPU_PER_REPLICA, "CPU per replica (us/op)")
+            .put(ResourceValues.ALLOCATED_PER_REPLICA, "allocation per replica (B/op)")
+            .put(ResourceValues.CORES_PER_REPLICA, "CPU per replica (cores)")
+            .put(ResourceValues.ALLOCATION_RATE_PER_REPLICA, "allocation per replica (MiB/s)")
+            .put(ResourceValues.HEAP_PER_REPLICA, "heap per replica (MiB)")
+            .put(ResourceValues.REPLICAS_CPU, "CPU of all replicas (us/op)")
+            .put(Metrics.CPU_PER_OPERATION.name(), "CPU of all replicas (us/op)")
+            .put(ResourceValues.REPLICAS_ALLOCATED, "allocation of all replicas (B/op)")
+            .put(ResourceValues.LIVE_HEAP, "JVM live heap (MiB)")
+            .put(ResourceValues.PAUSED, "GC pauses (ms)")
+            .put(ResourceValues.LONGEST_PAUSE, "longest GC pause (ms)")
+            .put(ResourceValues.THREADS, "JVM threads")
+            .build();
+
+    private static final List<String> OF_CLIENTS =
+            List.of(Metrics.THROUGHPUT.name(), Metrics.LATENCY_P50.name(), Metrics.LATENCY_P99.name());
+
+    private final List<RealCell> cells;
+    private final List<RealCell> passed;
+    private final RunLog log;
+
+    RealTable(List<RealCell> cells, RunLog log) {
+        this.cells = cells;
+        this.passed = cells.stream().filter(cell -> !cell.hasFailed()).toList();
+        this.log = log;
+    }
+
+    void addTo(Summary summary, List<String> requested, MetricRegistry registry) {
+        if (passed.isEmpty()) {
+            summary.answer(List.of("a check failed, so the metrics are not valid"));
+            return;
+        }
+        TextTable table = new TextTable();
+        cells.forEach(cell -> table.row(new String[0]));
+        varying().forEach(path -> table.optionalText(path, cells, cell -> value(cell, path)));
+        table.keyed();
+        MetricLabels labels = new MetricLabels(registry);
+        List<Estimate> shown = new ArrayList<>();
+        for (String name : columns(requested, registry)) {
+            Metric metric = registry.require(name);
+            table.figures(LABELS.getOrDefault(name, labels.title(name)), cells, cell -> text(cell, metric));
+            passed.forEach(cell -> cell.real(metric).ifPresent(shown::add));
+        }
+        RunLogReport notes = new RunLogReport(log);
+        table.optionalText("caveat", cells, cell -> marks(cell, notes.marks(cell.cell())));
+        summary.answer(table).answer(List.of(legend())).answer(EstimateText.legend(shown));
+    }
+
+    private Stream<String> varying() {
+        return cells.stream()
+                .flatMap(cell -> cell.cell().parameters().keySet().stream())
+                .distinct()
+                .filter(path ->
+                        cells.stream().anyMatch(cell -> !value(cell, path).equals(value(cells.get(0), path))));
+    }
+
+    private static String value(RealCell cell, String path) {
+        return cell.cell().parameters().getOrDefault(path, "");
+    }
+
+    /** Costs are per operation, and per second for a cell in which none succeeded. */
+    private List<String> columns(List<String> requested, MetricRegistry registry) {
+        List<String> names = new ArrayList<>();
+        if (anyRun(passed, real -> real.operations().succeeded() > 0)) {
+            names.addAll(List.of(ResourceValues.CPU_PER_REPLICA, ResourceValues.ALLOCATED_PER_REPLICA));
+        }
+        if (anyRun(passed, real -> real.operations().succeeded() == 0)) {
+            names.addAll(List.of(ResourceValues.CORES_PER_REPLICA, ResourceValues.ALLOCATION_RATE_PER_REPLICA));
+        }
+        names.add(ResourceValues.HEAP_PER_REPLICA);
+        if (!requested.isEmpty()) {
+            names.addAll(requested);
+        } else if (anyRun(passed, real -> real.operations().invoked() > 0)) {
+            names.addAll(OF_CLIENTS);
+        } else {
+            registry.headlines().stream()
+                    .filter(name -> passed.stream()
+                            .anyMatch(cell -> cell.real(registry.require(name)).isPresent()))
+                    .limit(OF_CLIENTS.size())
+                    .forEach(names::add);
+        }
+        return names.stream().distinct().toList();
+    }
+
+    private static String text(RealCell cell, Metric metric) {
+        if (!cell.hasFailed() && cell.isDistorted(metric)) {
+            return "distorted by the leak check";
+        }
+        Optional<Estimate> estimate = cell.hasFailed() ? Optional.empty() : cell.real(metric);
+        return estimate.map(mean -> EstimateText.of(mean)
+                        + ReportNumbers.coverage(mean.runs(), cell.runs().size()))
+                .orElse(ReportNumbers.NONE);
+    }
+
+    private static String marks(RealCell cell, String ofNotes) {
+        if (cell.hasFailed()) {
+            return "a check failed";
+        }
+        List<RealCell> row = List.of(cell);
+        return Stream.of(
+                        cell.isInvalid() ? "invalid" : "",
+                        ofNotes,
+                        anyRun(row, RealFindings::isSaturated) ? "cores busy" : "",
+                        anyRun(row, real -> JitSettling.compilerFraction(real).isPresent()) ? "JIT" : "",
+                        anyRun(row, real -> real.cryptography() == CryptographyUse.OMITTED) ? "no cryptography" : "")
+                .filter(mark -> !mark.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    private String legend() {
+        String heap = anyRun(passed, RealResult::ranOnProcesses)
+                ? "the peak live heap of a server's JVM"
+                : "what a replica retains at the end";
+        return "costs are means over the replicas; the heap is " + heap;
+    }
+
+    private static boolean anyRun(List<RealCell> rows, Predicate<RealResult> condition) {
+        return rows.stream().flatMap(cell -> cell.runs().stream()).anyMatch(run -> condition.test(run.real()));
+    }
+}
