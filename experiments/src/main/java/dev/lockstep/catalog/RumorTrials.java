@@ -2,14 +2,16 @@ package dev.lockstep.catalog;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.gossip.rumor.RumorOptions;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import java.util.Objects;
 
 /**
  * The results of the trials of one rumor experiment.
@@ -63,12 +65,13 @@ record RumorTrials(List<RunResult> results, double[] informed) {
 
     /** Estimates a metric from the trials that report it. The mean is NaN if none does. */
     Estimate estimate(String measure) {
-        SummaryStatistics statistics = new SummaryStatistics();
-        results.stream()
-                .mapToDouble(result -> value(result, measure))
-                .filter(value -> !Double.isNaN(value))
-                .forEach(statistics::addValue);
-        return statistics.getN() == 0 ? noEstimate() : Estimate.ofFigure(measure, statistics);
+        List<Number> values = results.stream()
+                .map(result -> result.measures().get(measure))
+                .filter(Objects::nonNull)
+                .toList();
+        return values.isEmpty()
+                ? noEstimate()
+                : MetricSample.mean(MetricRegistry.describe(measure).unit(), values);
     }
 
     private static Estimate noEstimate() {
