@@ -70,7 +70,7 @@ public final class CommandLines {
         return CommandForm.current().mention(words);
     }
 
-    static String withProtocols(List<String> words) {
+    public static String withProtocols(List<String> words) {
         List<String> all = new ArrayList<>();
         AddedProtocols.inUse().forEach(place -> all.addAll(List.of(AddedProtocols.OPTION, CommandForm.operand(place))));
         all.addAll(words);

@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -117,7 +118,7 @@ public final class ScenarioSource {
             boolean isAssigned = assignments.stream()
                     .map(assignment ->
                             assignment.substring(0, assignment.indexOf('=')).trim())
-                    .anyMatch(path -> problem.replace('[', '.').startsWith(path));
+                    .anyMatch(path -> FieldAssignment.dotted(problem).startsWith(FieldAssignment.dotted(path)));
             return isAssigned ? problem : SourceLines.locate(text, problem);
         }
 

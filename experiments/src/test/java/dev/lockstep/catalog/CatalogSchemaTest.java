@@ -26,4 +26,10 @@ class CatalogSchemaTest {
             assertThat(scenario.name()).isEqualTo(entry.name());
         });
     }
+
+    @Test
+    void theSchemaAcceptsABandwidthAsAPlainRate() {
+        assertThat(SCHEMA.validate(LockstepMapper.yaml().readTree("{protocol: raft, network: {bandwidth: 100Mbps}}")))
+                .isEmpty();
+    }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.network;
 
+import dev.lockstep.data.Abbreviated;
 import dev.lockstep.data.BitRate;
 import dev.lockstep.data.ByteSize;
 
 /**
- * A node's full-duplex NIC, which has a queue for each direction.
+ * A node's full-duplex NIC, which has a queue for each direction. A file may give only the rate, as in {@code bandwidth: 1Gbps}.
  *
  * @param rate the rate in each direction
  * @param queue the maximum number of bytes queued or being transmitted, including headers. An idle NIC accepts a
@@ -12,6 +13,7 @@ import dev.lockstep.data.ByteSize;
  *     in-order links wait at their sender
  * @param header the bytes that lower layers add to each message
  */
+@Abbreviated
 public record Bandwidth(BitRate rate, ByteSize queue, ByteSize header) {
 
     /**

@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -16,9 +17,11 @@ import java.util.regex.Pattern;
  * effect. The preset need not be known, because etcd and memberlist model no setting of the same name.
  */
 public final class AssignedSettings {
+    private static final String ITEM = "(?:\\.\\d+|\\[\\d+])";
+
     /** Matches the paths whose values can contain settings. */
     public static final Pattern PATH =
-            Pattern.compile("(?:overrides\\.\\d+\\.)?settings(?:\\.[\\w.-]+)?|overrides(?:\\.\\d+)?");
+            Pattern.compile("(?:overrides" + ITEM + "\\.)?settings(?:[.\\[][\\w.\\[\\]-]+)?|overrides" + ITEM + "?");
 
     private static final String INDEX = "\\d+";
     private static final Splitter WORDS = Splitter.onPattern("[\\s\\p{Punct}]+").omitEmptyStrings();
@@ -33,7 +36,7 @@ public final class AssignedSettings {
         }
         try {
             JsonNode written = LockstepMapper.yaml().readTree(value);
-            List<String> steps = Splitter.on('.').splitToList(path);
+            List<String> steps = Splitter.on('.').splitToList(FieldAssignment.dotted(path));
             int settings = steps.indexOf(Presets.SETTINGS);
             JsonNode kept =
                     settings < 0 ? ofOverrides(written) : ofPart(steps.subList(settings + 1, steps.size()), written);

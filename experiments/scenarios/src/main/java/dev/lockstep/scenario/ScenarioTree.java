@@ -397,8 +397,8 @@ public final class ScenarioTree {
         if (path.startsWith(prefix)) {
             return setting(path.substring(prefix.length()));
         }
-        String pointer = "/" + path.replace('.', '/');
-        String field = path.replaceFirst("[.].*", "");
+        String pointer = "/" + FieldAssignment.dotted(path).replace('.', '/');
+        String field = path.replaceFirst("[.\\[].*", "");
         boolean isRenumbered = root.path(field).isArray()
                 && root.path(field).size() != bound.path(field).size();
         JsonNode value = isRenumbered || bound.at(pointer).isMissingNode() ? root.at(pointer) : bound.at(pointer);

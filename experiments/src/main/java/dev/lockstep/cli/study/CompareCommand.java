@@ -17,6 +17,7 @@ import dev.lockstep.report.NoteReport;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Arms;
@@ -286,7 +287,9 @@ public final class CompareCommand extends Subcommand {
         }
 
         private static void requireFree(Axis axis, String change, List<String> own) {
-            if (own.stream().anyMatch(assignment -> assignment.startsWith(axis.path() + "="))) {
+            if (own.stream()
+                    .anyMatch(assignment ->
+                            FieldAssignment.dotted(assignment).startsWith(FieldAssignment.dotted(axis.path()) + "="))) {
                 throw new InvalidInputException("--arm " + change + " must not set " + axis.path()
                         + ", which has several values in --set " + axis.path() + "=" + String.join(",", axis.values()));
             }

@@ -6,6 +6,7 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.ScenarioMean;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Parameter;
@@ -57,7 +58,7 @@ record KnownSetting(Setting setting, long runs, double mean) {
             JsonNode fields = ScenarioTree.of(known).toJson();
             Map<String, String> changes = new LinkedHashMap<>();
             for (Parameter parameter : plan.parameters()) {
-                String path = "/" + parameter.path().replace('.', '/');
+                String path = "/" + FieldAssignment.dotted(parameter.path()).replace('.', '/');
                 JsonNode value = fields.at(path);
                 if (!value.equals(wanted.at(path))) {
                     changes.put(parameter.path(), value.isValueNode() ? value.asText() : value.toString());

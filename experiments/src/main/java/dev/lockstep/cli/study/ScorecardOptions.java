@@ -1,6 +1,7 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandEntryPoint;
+import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
@@ -131,7 +132,7 @@ final class ScorecardOptions {
             if (matcher.matches()) {
                 ofProtocols.add(matcher);
             } else {
-                ofEnvironment.add(requireShared(assignment, protocols));
+                ofEnvironment.add(requireShared(assignment, protocols, assignments));
             }
         }
         plan.environment(
@@ -154,11 +155,14 @@ final class ScorecardOptions {
         return sizes.isEmpty() ? plan : plan.sizes(sizes);
     }
 
-    private String requireShared(String assignment, List<String> protocols) {
+    private String requireShared(String assignment, List<String> protocols, List<String> assignments) {
         String field = assignment.split("[.=\\[]", 2)[0].strip();
         String problem = switch (field) {
             case "options" -> "must name its protocol, as in " + protocols.get(0) + "." + assignment;
-            case "protocol", "duration" -> "has no effect: the scorecard sets it for each run";
+            case "protocol" -> "has no effect: the scorecard sets it for each run";
+            case "duration" ->
+                "has no effect: the scorecard sets it for each run; for runs of this length, "
+                        + alternative(protocols, assignments);
             case "nodes" -> tolerated == null ? null : "must not be combined with --tolerate";
             default -> null;
         };
@@ -169,6 +173,21 @@ final class ScorecardOptions {
             throw new InvalidInputException("--set " + assignment + " " + problem);
         }
         return assignment;
+    }
+
+    /** Returns how to run the same protocols in one scenario. */
+    private String alternative(List<String> protocols, List<String> assignments) {
+        if (protocols.stream().anyMatch(ScorecardOptions::isScenario)
+                || assignments.stream().anyMatch(OPTION_OF_PROTOCOL.asMatchPredicate())) {
+            return "write a scenario file for each, and use " + CommandLines.mention("compare FIRST.yaml SECOND.yaml");
+        }
+        List<String> arguments = new ArrayList<>(List.of(
+                "sweep",
+                scenario == null ? protocols.get(0) : scenario,
+                "--set",
+                "protocol=" + String.join(",", protocols)));
+        assignments.forEach(assignment -> arguments.addAll(List.of("--set", assignment)));
+        return "use " + CommandLines.withProtocols(arguments);
     }
 
     /** Runs the scorecard and returns the exit code. Its page and capsules go to {@code out}, if that is given. */

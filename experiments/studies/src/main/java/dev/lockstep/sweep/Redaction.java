@@ -25,7 +25,7 @@ public final class Redaction {
             + RecordClass.of(Scenario.class).components().stream()
                     .map(RecordComponent::getName)
                     .collect(Collectors.joining("|"))
-            + ")(?:\\.[^=]+)?)\\s*=(.*)");
+            + ")(?:[.\\[][^=]+)?)\\s*=(.*)");
 
     private static final Pattern NEW_VALUE = Pattern.compile("[\\[{\"']|--|etcd |ETCD_");
 

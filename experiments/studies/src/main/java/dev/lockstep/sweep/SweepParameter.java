@@ -3,6 +3,7 @@ package dev.lockstep.sweep;
 import dev.lockstep.data.IdRange;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.syntax.FieldAssignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public record SweepParameter(
     }
 
     private static String nodeRangeHint(String path, String range) {
-        return NODE_LIST.matcher(path).matches() && IdRange.matches(range)
+        return NODE_LIST.matcher(FieldAssignment.dotted(path)).matches() && IdRange.matches(range)
                 ? "; for one set of nodes, write [" + range + "]"
                 : "";
     }

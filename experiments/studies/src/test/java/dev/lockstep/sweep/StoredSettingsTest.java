@@ -39,6 +39,8 @@ class StoredSettingsTest {
             etcd | settings.command=[etcd, --election-timeout=600, --discovery=hunter2] | rtt: 1ms
             etcd | overrides=[{nodes: [0], settings: {election-timeout: 600, auth-token: hunter2}}],[] | rtt: 1ms
             etcd | overrides.0.settings.auth-token=hunter2 | overrides: [{nodes: [0], settings: {election-timeout: 600}}]
+            etcd | overrides[0].settings.auth-token=hunter2 | overrides: [{nodes: [0], settings: {election-timeout: 600}}]
+            etcd | overrides[0]={nodes: [0], settings: {election-timeout: 600, auth-token: hunter2}} | overrides: [{nodes: [1], settings: {election-timeout: 600}}]
             memberlist-lan | settings={SecretKey: hunter2, ProbeInterval: 600ms},{encrypt: hunter2} | rtt: 1ms
             memberlist-wan | settings.gossip_wan={gossip_nodes: 2, key: hunter2} | rtt: 1ms
             memberlist-lan | settings.acl.tokens.agent=hunter2 | rtt: 1ms

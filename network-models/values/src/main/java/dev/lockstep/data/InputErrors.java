@@ -101,7 +101,11 @@ final class InputErrors {
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
             return "must be an object with any of these fields: " + String.join(", ", RecordDeserializer.names(type))
-                    + (presets.isEmpty() ? "" : "; or one of: " + presets);
+                    + (presets.isEmpty() ? "" : "; or one of: " + presets)
+                    + (type.isAnnotationPresent(Abbreviated.class)
+                            ? allowed(RecordType.of(type).components().get(0).getType())
+                                    .replace("must be", "; or")
+                            : "");
         }
         return JsonNode.class.isAssignableFrom(type) ? "must be an object" : "must be a " + type.getSimpleName();
     }

@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * An assignment to one field of a scenario tree, such as {@code network.loss=0.01} or {@code faults.0.crash.at=3s}.
- * List items are addressed by their index from 0, and the index after the last item appends one. The value is YAML, as
+ * List items are addressed by their index from 0, also as in {@code faults[0]}, and the index after the last item appends
+ * one. The value is YAML, as
  * in {@code workload={closedLoop: {outstanding: 4}}}, and {@code null} unsets the field.
  *
  * @param path the field names and list indexes, from the root
@@ -20,12 +21,20 @@ import java.util.List;
  */
 public record FieldAssignment(List<String> path, JsonNode value, String text) {
 
+    private static final List<String> BANDWIDTH = List.of("network", "bandwidth");
+    private static final String RATE = "rate";
+
+    /** Returns a path with each index as error messages print it, such as {@code faults[0]}, turned into {@code faults.0}. */
+    public static String dotted(String path) {
+        return path.replaceAll("\\[(\\d+)]", ".$1");
+    }
+
     public static FieldAssignment parse(String text) {
         int equals = text.indexOf('=');
         if (equals < 1) {
             throw invalid(text, "must have the form path=value, such as network.loss=0.01");
         }
-        List<String> path = List.of(text.substring(0, equals).trim().split("\\.", -1));
+        List<String> path = List.of(dotted(text.substring(0, equals).trim()).split("\\.", -1));
         if (path.contains("")) {
             throw invalid(text, "must not have an empty field name in its path");
         }
@@ -49,6 +58,9 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
     }
 
     public void applyTo(ObjectNode root) {
+        if (path.size() > 1 && path.subList(0, 2).equals(BANDWIDTH) && applyToBandwidth(root)) {
+            return;
+        }
         JsonNode owner = root;
         for (int depth = 0; depth < path.size() - 1; depth++) {
             JsonNode next = child(owner, depth);
@@ -59,6 +71,25 @@ public record FieldAssignment(List<String> path, JsonNode value, String text) {
             owner = next;
         }
         set(owner, path.size() - 1, value);
+    }
+
+    /**
+     * A plain rate stands for the field {@code rate}, so assigning it keeps the other fields, and assigning those keeps it.
+     *
+     * @return whether the assignment is complete
+     */
+    private boolean applyToBandwidth(ObjectNode root) {
+        if (!(root.get(path.get(0)) instanceof ObjectNode network)) {
+            return false;
+        }
+        JsonNode before = network.path(path.get(1));
+        if (path.equals(BANDWIDTH) && value.isTextual() && before instanceof ObjectNode fields) {
+            fields.set(RATE, value);
+            return true;
+        } else if (before.isTextual()) {
+            network.putObject(path.get(1)).set(RATE, before);
+        }
+        return false;
     }
 
     private JsonNode child(JsonNode owner, int depth) {
