@@ -32,7 +32,7 @@ public final class ExitCode {
         return switch (outcome.status()) {
             case PASSED, UNDECIDED -> HELD;
             case FAILED -> FAILED;
-            case NO_VERDICT -> noVerdict("a check threw an exception", session);
+            case NO_VERDICT -> noVerdict(outcome.whyNoVerdict(), session);
             case INTERRUPTED -> INTERRUPTED;
         };
     }

@@ -11,6 +11,7 @@ import dev.lockstep.metric.Metrics;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,18 +41,40 @@ class BaselineGateTest {
         assertThat(compare(ECHO).assertPassed().differences()).isEmpty();
         List<String> expected = command(1, "compare", "--suite", suite("1150us"));
 
-        assertThat(compare(SLOWER).toString().lines().filter(line -> !line.matches("(REGRESSION|to accept) .*")))
-                .containsExactlyElementsOf(expected);
+        assertThat(compare(SLOWER).toString().lines().filter(line -> !line.matches("(baseline|to accept|compare) .*")))
+                .containsExactlyElementsOf(expected.stream()
+                        .filter(line -> !line.startsWith("compare "))
+                        .toList());
     }
 
     @Test
     void anEditOfTheScenarioIsNamedAndFailsBeyondTheTolerance() {
         save(ECHO.vary(DELAY, "1ms"));
 
-        assertFails(compare(SLOWER), "REGRESSION", DELAY + " was 1ms", "latencyP50Millis", HINT);
+        assertFails(compare(SLOWER), "REGRESSION", DELAY + " was 1ms", "p50 latency (ms)", HINT);
         SLOWER.compareWithBaseline(file(), 0.5).assertPassed();
-        assertFails(compare(SLOWER.measure(Metrics.LATENCY_P50)), "REGRESSION", "latencyP50Millis");
+        assertFails(compare(SLOWER.measure(Metrics.LATENCY_P50)), "REGRESSION", "p50 latency (ms)");
         compare(SLOWER.measure(Metrics.THROUGHPUT)).assertPassed();
+    }
+
+    @Test
+    void aFailureIsOneLineOnStandardError() {
+        save(ECHO);
+        PrintStream original = System.err;
+        List<String> lines = Summary.linesOf(err -> {
+            System.setErr(err);
+            try {
+                compare(SLOWER);
+            } finally {
+                System.setErr(original);
+            }
+        });
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("lockstep: ") && !line.contains(" runs"))
+                .singleElement()
+                .asString()
+                .contains("REGRESSION");
     }
 
     @Test
@@ -71,9 +94,13 @@ class BaselineGateTest {
         save(ECHO.vary("nodes", 3, 4, 5));
         Path page = directory.resolve("page.html");
 
-        assertFails(compare(ECHO.vary("nodes", 3, 5)).report(page), "INCOMPLETE", "nodes=4 is no longer");
-        assertThat(page).content().contains("INCOMPLETE", "nodes=4 is no longer");
-        assertFails(compare(ECHO.vary("nodes", 2, 3, 4, 5)), "INCOMPLETE", "nodes=2 is not in the baseline");
+        assertFails(
+                compare(ECHO.vary("nodes", 3, 5)).report(page),
+                "INCOMPLETE",
+                "only in the baseline, so not compared: nodes=4");
+        assertThat(page).content().contains("INCOMPLETE", "only in the baseline, so not compared: nodes=4");
+        assertFails(
+                compare(ECHO.vary("nodes", 2, 3, 4, 5)), "INCOMPLETE", "not in the baseline, so not compared: nodes=2");
         assertRejected(ECHO, "cases [echo], but has [nodes=3");
         assertRejected(ECHO.vary("nodes", 3, 4, 5).seeds(1, 2), "seeds 1..2, but has 1..3");
     }
@@ -84,10 +111,12 @@ class BaselineGateTest {
         String text = Files.readString(file());
 
         Files.writeString(file(), text.replace("\"figures\":{", "\"figures\":{\"gone\":1,"));
-        assertFails(compare(ECHO), "REGRESSION", "WORSE: missing");
+        assertFails(ECHO.compareAllMetricsWithBaseline(file(), 0.05), "REGRESSION", "WORSE: missing");
+        assertThat(compare(ECHO).assertPassed().toString()).containsPattern("gone .* absent +worse, not gated");
 
         Files.writeString(file(), text.replaceAll("\"latencyP50Millis\":[^,]*,", ""));
-        assertThat(compare(ECHO).assertPassed().toString()).contains("lacks baseline values of latencyP50Millis");
+        assertThat(compare(ECHO).assertPassed().toString())
+                .contains("not in the baseline, so not compared: latencyP50Millis");
         assertFails(compare(ECHO.vary(DELAY, "1001us")), "INCOMPLETE", "latencyP50Millis");
         assertRejected(ECHO.measure(Metrics.LATENCY_P50), "no value of latencyP50Millis");
     }
@@ -111,7 +140,7 @@ class BaselineGateTest {
                         .differences())
                 .singleElement()
                 .matches(change -> change.other() > 2 * change.first());
-        assertFails(compare(gossip.vary("costs.receiveMessage", "5ms")), "REGRESSION", "latencyDeviationMillis");
+        assertFails(compare(gossip.vary("costs.receiveMessage", "5ms")), "REGRESSION", "latency");
     }
 
     @Test
@@ -124,7 +153,7 @@ class BaselineGateTest {
             String evidence = bug.equals("REPLICA") ? "replay " : bug;
             assertFails(faulty.vary("options.bug", "NONE", bug).saveBaseline(file()), "BASELINE NOT SAVED", evidence);
             BaselineResult result = compare(faulty.vary("options.bug", bug));
-            assertFails(result, "NOT ALL CHECKS PASSED", evidence);
+            assertFails(result, bug.equals("REPLICA") ? "REGRESSION" : "no check failed, but UNDECIDED", evidence);
             assertThatIllegalStateException().isThrownBy(result::differences);
         }
         assertThat(file()).hasContent(text);

@@ -257,7 +257,8 @@ public final class Experiment {
     }
 
     /**
-     * Runs every cell and arm, and saves all their metrics as {@code lockstep baseline save} does. The default seeds are 1 to 3. If
+     * Runs every cell and arm, and saves all their metrics as {@code lockstep baseline save} does. The baseline gates on the
+     * metrics of {@link #measure}, or else on the headline metrics. The default seeds are 1 to 3. If
      * a check fails or remains undecided, the file is left as it was, and the result does not pass.
      *
      * @throws IllegalArgumentException if the file cannot be written
@@ -273,7 +274,8 @@ public final class Experiment {
 
     /**
      * Runs every cell and arm with the seeds of a baseline, and compares them with it as {@code lockstep baseline compare} does.
-     * All metrics count, unless {@link #measure} selects some. They are simulated, so real CPU time is not compared.
+     * It gates on the metrics of {@link #measure}, or else on those that the file names, and only lists other changes. The metrics
+     * are simulated, so real CPU time is not compared.
      *
      * <p>If the system property {@code lockstep.saveBaseline} is {@code true}, this saves the baseline instead, and the result does
      * not pass.
@@ -282,7 +284,12 @@ public final class Experiment {
      * @throws IllegalArgumentException if the file is missing or corrupted, has other seeds, or has none of the cells
      */
     public BaselineResult compareWithBaseline(Path file, double tolerance) {
-        return BaselineGate.compare(setup, file, tolerance);
+        return BaselineGate.compare(setup, file, tolerance, false);
+    }
+
+    /** Like {@link #compareWithBaseline(Path, double)}, but gates on every metric, whatever the file or {@link #measure} selects. */
+    public BaselineResult compareAllMetricsWithBaseline(Path file, double tolerance) {
+        return BaselineGate.compare(setup, file, tolerance, true);
     }
 
     /**

@@ -2,34 +2,33 @@ package dev.lockstep.report;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
-import dev.lockstep.bench.CaseComparison;
+import dev.lockstep.bench.GatedCase;
 import dev.lockstep.bench.SuiteChanges;
 import dev.lockstep.cost.CostComparison;
-import dev.lockstep.data.NumberFormats;
+import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
-import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The output of a sweep whose runs are compared with those of a baseline. */
 @Internal
-public final class BaselineOutput implements FormerOutput {
+public final class BaselineOutput implements SweepOutput {
 
     private final Baseline baseline;
     private final SuiteChanges changes;
     private final BaselineComparison comparison;
     private final SweepExecution execution;
     private final Function<SweepResult, Optional<CostComparison>> costCheck;
-    private @Nullable CostComparison costs;
 
     /**
      * Creates the output.
@@ -55,58 +54,46 @@ public final class BaselineOutput implements FormerOutput {
     }
 
     @Override
-    public void printHeading(PrintStream out) {
-        int cases = execution.plan().cells().size();
-        int seeds = execution.plan().seeds().count();
-        out.println("baseline   " + cases + (cases == 1 ? " case x " : " cases x ") + seeds
-                + (seeds == 1 ? " seed = " : " seeds = ")
-                + NumberFormats.counted(execution.plan().runs(), "run"));
+    public String setUp(SweepPlan plan) {
+        return SetUpText.ofCases(plan);
     }
 
     @Override
-    public Summary summary(SweepResult result, double wallSeconds) {
-        costs = costCheck.apply(result).orElse(null);
-        return report().lead();
-    }
+    public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
+        CostComparison costs = costCheck.apply(result).orElse(null);
+        List<GatedCase> cases = comparison.gatedCases();
+        BaselineReport report =
+                new BaselineReport(cases, baseline.realCases(), baseline.lockstepVersion(), changes, costs);
+        Outcome outcome = report.outcome();
+        List<Integer> revisions = execution.plan().runtimeRevisions();
+        if (!baseline.runtimeRevisions().equals(revisions)) {
+            outcome.summary()
+                    .findings(List.of(Wrapping.labelled(
+                            "runtime",
+                            Origin.revision(baseline.runtimeRevisions()).text() + " in the baseline, "
+                                    + Origin.revision(revisions).text()
+                                    + " now, so a change may come from the upgrade of Lockstep")));
+        }
+        outcome.details().gap().cost(SweepLines.costFacts("compare", result, execution, wallSeconds));
 
-    @Override
-    public void print(PrintStream out, SweepResult result, double wallSeconds) {
-        SweepLines.printFindings(result, out);
-        report().print(out);
-    }
-
-    @Override
-    public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-        Facts cost = SweepLines.costFacts("baseline", result, execution, wallSeconds);
-        return BaselinePage.of(report(), command, cost);
-    }
-
-    /** Returns the comparison of the runs received so far. */
-    public BaselineReport report() {
-        return new BaselineReport(comparison.cases(), baseline.realCases(), baseline.lockstepVersion(), costs)
-                .with(changes)
-                .acrossRevisions(baseline.runtimeRevisions(), execution.plan().runtimeRevisions());
-    }
-
-    @Override
-    public Object toJson(SweepResult result, double wallSeconds) {
-        costs = costCheck.apply(result).orElse(null);
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("baselineVersion", baseline.lockstepVersion());
         json.put("baselineRuntimeRevisions", baseline.runtimeRevisions());
         json.put("seeds", baseline.seeds());
         json.put("complete", result.isComplete());
-        json.put("regression", !isGood());
-        json.put("cases", comparison.cases());
+        json.put("regression", report.isRegression());
+        json.put("cases", cases.stream().map(BaselineOutput::toJson).toList());
         json.put("suiteChanges", changes);
         json.put("realCases", baseline.realCases());
         json.put("costs", costs);
-        return json;
+        return outcome.json(() -> json);
     }
 
-    @Override
-    public boolean isGood() {
-        return comparison.cases().stream().noneMatch(CaseComparison::isRegression)
-                && (costs == null || !costs.isRegression());
+    private static Object toJson(GatedCase one) {
+        Map<String, Object> more = new LinkedHashMap<>();
+        more.put("gate", Objects.requireNonNullElse(one.gate(), "all"));
+        more.put("otherChanges", one.listed().changes());
+        more.put("otherNotes", one.listed().notes());
+        return new ExtendedObject(one.gated(), more);
     }
 }

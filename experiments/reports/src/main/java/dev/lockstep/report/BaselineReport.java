@@ -2,34 +2,39 @@ package dev.lockstep.report;
 
 import dev.lockstep.bench.CaseComparison;
 import dev.lockstep.bench.Change;
+import dev.lockstep.bench.GatedCase;
 import dev.lockstep.bench.MetricNote;
+import dev.lockstep.bench.MetricNote.Kind;
 import dev.lockstep.bench.SuiteChanges;
-import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
-import dev.lockstep.node.Internal;
-import dev.lockstep.page.Cell;
-import dev.lockstep.page.Fact;
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.protocol.LowerBound;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report that compares benchmark cases with a saved baseline. */
 public final class BaselineReport {
 
+    private static final int MAX_EDITS = 3;
+
+    private final List<GatedCase> gated;
     private final List<CaseComparison> cases;
     private final List<String> realCases;
     private final String version;
-    private final List<Fact> changes = new ArrayList<>();
+    private final SuiteChanges changes;
     private final @Nullable CostComparison costs;
 
     /**
@@ -39,287 +44,218 @@ public final class BaselineReport {
      * @param costs the simulator's CPU cost compared with the baseline; null if it was not measured
      */
     public BaselineReport(List<CaseComparison> cases, String version, @Nullable CostComparison costs) {
-        this(cases, List.of(), version, costs);
+        this(
+                cases.stream().map(GatedCase::of).toList(),
+                List.of(),
+                version,
+                new SuiteChanges(Map.of(), Map.of(), List.of(), List.of(), List.of()),
+                costs);
     }
 
     /** Creates a report in which the named cases ran on real threads or processes. */
-    @Internal
-    public BaselineReport(
-            List<CaseComparison> cases, List<String> realCases, String version, @Nullable CostComparison costs) {
-        this.cases = List.copyOf(cases);
-        this.realCases = List.copyOf(realCases);
+    BaselineReport(
+            List<GatedCase> gated,
+            List<String> realCases,
+            String version,
+            SuiteChanges changes,
+            @Nullable CostComparison costs) {
+        this.gated = gated;
+        this.cases = gated.stream().map(GatedCase::gated).toList();
+        this.realCases = realCases;
         this.version = version;
+        this.changes = changes;
         this.costs = costs;
     }
 
-    /** Names the changed defaults and cases, and returns this report. */
-    @Internal
-    public BaselineReport with(SuiteChanges suite) {
-        changes.addAll(SuiteChangeFacts.of(suite));
-        return this;
-    }
-
-    /** Names the runtime revisions of both sides if they differ, and returns this report. */
-    @Internal
-    public BaselineReport acrossRevisions(List<Integer> before, List<Integer> now) {
-        if (!before.equals(now)) {
-            changes.add(new Fact(
-                    "runtime",
-                    Origin.revision(before).text() + " in the baseline, "
-                            + Origin.revision(now).text() + " now, so a change may come from the upgrade of Lockstep"));
-        }
-        return this;
-    }
-
-    /** Returns the verdict, the cases that regressed, and what was not compared. */
-    @Internal
-    public Summary lead() {
-        return new Summary()
-                .verdict(new Verdict(tone(), summary()))
-                .findings(cases.stream()
-                        .filter(CaseComparison::isRegression)
-                        .map(one -> "regressed    " + one.name())
-                        .toList())
-                .results(TextWriter.lines(notes()));
-    }
-
-    /** Prints a row for each case and for each metric that changed. */
+    /** Prints the verdict, and a row for each metric that changed and for each case. */
     public void print(PrintStream out) {
-        content().print(out);
+        outcome().print(out);
     }
 
-    private Tone tone() {
-        return isRegression() ? Tone.BAD : isInconclusive() ? Tone.WARNING : Tone.GOOD;
-    }
-
-    Report content() {
-        Report report = new Report(Report.RESULT).banner(new Verdict(tone(), outcome()));
-        report.table(table()).table(costs()).gap().add(notes()).prose(summary()).section("Changes");
-        for (CaseComparison one : cases) {
-            List<Difference> differences = one.changes().stream()
-                    .map(Change::difference)
-                    .filter(difference -> lowerBounds(one, difference) == null)
-                    .toList();
-            report.charts(() -> ArmCharts.forest(
-                    one.name(),
-                    differences,
-                    Difference::measure,
-                    difference -> "change, with its 95 % confidence interval"));
+    Outcome outcome() {
+        Outcome outcome = new Outcome("Comparison with the baseline", new Report(Report.RESULT));
+        addVerdicts(outcome);
+        List<String> edits = TextWriter.lines(new Facts(SuiteChangeFacts.of(changes)));
+        int shown = Math.min(edits.size(), MAX_EDITS);
+        outcome.summary()
+                .findings(edits.subList(0, shown))
+                .notes(edits.subList(shown, edits.size()))
+                .notes(notes());
+        new ChangeTable(gated).addTo(outcome);
+        outcome.summary().answer(gates()).footer("saved by", "lockstep " + version);
+        outcome.details().section("Cases").table(caseTable());
+        addCosts(outcome);
+        for (GatedCase one : gated) {
+            outcome.details().section("Changes").charts(() -> forest(one));
         }
-        return report;
+        return outcome;
     }
 
-    /** Returns the version that wrote the baseline. */
-    String version() {
-        return version;
+    private static List<? extends Block> forest(GatedCase one) {
+        MetricLabels labels = new MetricLabels(one.metrics());
+        return ArmCharts.forest(
+                one.gated().name(),
+                one.gated().changes().stream()
+                        .map(Change::difference)
+                        .filter(change -> ChangeTable.note(one.gated(), change.measure(), Kind.LOWER_BOUND)
+                                .isEmpty())
+                        .toList(),
+                difference -> labels.of(difference.measure()).text(),
+                difference -> "change, with its 95 % confidence interval");
     }
 
-    /** Returns a row for each case and for each metric that changed. */
-    private TextTable table() {
-        TextTable table = new TextTable()
-                .text("case", "behaviour", "metric")
-                .figures("baseline", "current", "change")
-                .text("");
-        for (CaseComparison one : cases) {
-            table.row(row(one.name(), behaviour(one), "", "", "", "", remark(one)));
-            one.changes().forEach(change -> table.row(changeRow(one, change)));
-            one.notes().stream()
-                    .filter(note -> note.losesValues() || note.kind() == MetricNote.Kind.PARTIAL)
-                    .forEach(note -> table.row(noteRow(one, note)));
+    /** Returns whether a case or the CPU cost per event regressed. */
+    boolean isRegression() {
+        return (costs != null && costs.isRegression()) || cases.stream().anyMatch(CaseComparison::isRegression);
+    }
+
+    private void addVerdicts(Outcome outcome) {
+        long worse = cases.stream().filter(CaseComparison::isRegression).count();
+        if (worse > 0) {
+            outcome.summary()
+                    .verdict(new Verdict(
+                            Tone.BAD, "REGRESSION: WORSE in " + NumberFormats.countedOf(worse, cases.size(), "case")));
         }
-        return table;
-    }
-
-    /** The size and the direction of a change are unknown if a side is a lower bound. */
-    private static Cell[] changeRow(CaseComparison one, Change change) {
-        Difference difference = change.difference();
-        MetricNote bounds = lowerBounds(one, difference);
-        return row(
-                "",
-                "",
-                difference.measure(),
-                ReportNumbers.of(LowerBound.when(bounds != null && bounds.before() < one.seeds(), difference.first())),
-                ReportNumbers.of(LowerBound.when(bounds != null && bounds.now() < one.seeds(), difference.other())),
-                bounds == null ? relative(difference) : "",
-                remark(one, change));
-    }
-
-    private static @Nullable MetricNote lowerBounds(CaseComparison one, Difference difference) {
-        return one.notes().stream()
-                .filter(note -> note.kind() == MetricNote.Kind.LOWER_BOUND
-                        && note.measure().equals(difference.measure()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static Cell[] noteRow(CaseComparison one, MetricNote note) {
-        if (note.kind() == MetricNote.Kind.LOWER_BOUND) {
-            return row(
-                    "", "", note.measure(), note.before() + " exact", note.now() + " exact", "", "WORSE: lower bound");
+        if (costs != null && costs.isRegression()) {
+            outcome.summary().verdict(new Verdict(Tone.BAD, "REGRESSION: EVENTS COST MORE real CPU time"));
         }
-        return row(
-                "",
-                "",
-                note.measure(),
-                coverage(note.before(), one),
-                coverage(note.now(), one),
-                "",
-                note.losesValues() ? "WORSE: missing" : "");
-    }
-
-    private static String coverage(int seeds, CaseComparison one) {
-        return seeds == 0 ? "absent" : seeds + " of " + one.seeds() + " seeds";
-    }
-
-    private static String remark(CaseComparison one) {
-        if (one.newlyFailed() > 0) {
-            return "A CHECK FAILS NOW";
+        List<String> doubts = doubts();
+        if (!isRegression() && doubts.isEmpty()) {
+            long same = cases.stream()
+                    .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
+                    .count();
+            int simulated = cases.size() - realCases.size();
+            String unchanged = simulated == 0 ? "" : same + " of " + simulated + " cases have unchanged fingerprints; ";
+            outcome.summary().verdict(new Verdict(Tone.GOOD, unchanged + "no case is worse"));
+        } else if (!isRegression()) {
+            doubts.forEach(outcome::undecided);
         }
-        return one.missingRuns() > 0 ? "WORSE: runs are missing" : "";
     }
 
-    private static String remark(CaseComparison one, Change change) {
-        String name = change.difference().measure();
-        if (noted(List.of(one), MetricNote.Kind.UNKNOWN_DIRECTION).contains(name)) {
-            return "WORSE? direction unknown";
+    /** Returns a verdict for each thing that could hide a regression. Nothing can hide one in runs that are unchanged. */
+    private List<String> doubts() {
+        List<CaseComparison> changed =
+                cases.stream().filter(one -> one.same() < one.seeds()).toList();
+        List<String> doubts = new ArrayList<>();
+        if (!changes.added().isEmpty() || !changes.removed().isEmpty()) {
+            doubts.add("INCOMPLETE: only one side has some of the cases");
         }
-        if (noted(List.of(one), MetricNote.Kind.INCONCLUSIVE).contains(name)
-                || noted(List.of(one), MetricNote.Kind.INTERFERENCE).contains(name)) {
-            return "inconclusive";
-        }
-        return change.isWorse() ? "WORSE" : "";
+        Stream.of(
+                        naming(
+                                "INCOMPLETE, because the baseline lacks values",
+                                changed,
+                                (one, note) -> note.kind() == Kind.NEW || note.kind() == Kind.PARTIAL),
+                        naming(
+                                "INCONCLUSIVE: worse on average, but more seeds must confirm it",
+                                cases,
+                                (one, note) -> note.kind() == Kind.INCONCLUSIVE),
+                        naming(
+                                "timings are INCONCLUSIVE, because other processes interfered",
+                                cases,
+                                (one, note) -> note.kind() == Kind.INTERFERENCE),
+                        naming(
+                                "INCONCLUSIVE for redefined metrics and lower bounds",
+                                changed,
+                                (one, note) -> note.kind() == Kind.REDEFINED
+                                        || (note.kind() == Kind.LOWER_BOUND && note.now() < one.seeds())))
+                .forEach(doubt -> doubt.ifPresent(doubts::add));
+        return doubts;
     }
 
-    private static List<String> noted(List<CaseComparison> cases, MetricNote.Kind kind) {
-        return cases.stream()
-                .flatMap(one -> one.notes().stream())
-                .filter(note -> note.kind() == kind)
+    /** Returns a text followed by the names of the metrics that have some kind of note, if there are any. */
+    private static Optional<String> naming(
+            String text, List<CaseComparison> cases, BiPredicate<CaseComparison, MetricNote> isMeant) {
+        String names = cases.stream()
+                .flatMap(one -> one.notes().stream().filter(note -> isMeant.test(one, note)))
                 .map(MetricNote::measure)
                 .distinct()
-                .toList();
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? Optional.empty() : Optional.of(text + ": " + names);
     }
 
-    private void addNote(List<Fact> notes, MetricNote.Kind kind, String label, String text) {
-        List<String> names = noted(cases, kind);
-        if (!names.isEmpty()) {
-            notes.add(new Fact(label, text + ": " + String.join(", ", names)));
-        }
-    }
-
-    /** Returns a row whose last cell, the remark, is highlighted as bad. */
-    private static Cell[] row(String... texts) {
-        Cell[] cells = Stream.of(texts).map(Cell::of).toArray(Cell[]::new);
-        cells[texts.length - 1] = new Cell(texts[texts.length - 1], Tone.BAD);
-        return cells;
-    }
-
-    /** Returns a summary of how many cases are unchanged and how many regressed. */
-    private String summary() {
-        long same = cases.stream()
-                .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
-                .count();
-        int simulated = cases.size() - realCases.size();
-        return simulated == 0 && !cases.isEmpty()
-                ? outcome()
-                : same + " of " + simulated + " cases have unchanged fingerprints; " + outcome();
-    }
-
-    private Facts notes() {
-        List<Fact> notes = new ArrayList<>(changes);
-        if (costs != null && costs.impossible() != null) {
-            notes.add(new Fact("costs", "not compared: " + costs.impossible()));
-        } else if (costs != null) {
-            notes.add(new Fact(
-                    "costs",
-                    "CPU time relative to a fixed calibration workload, which now takes "
-                            + ReportNumbers.hundredths(costs.machine())
-                            + " times as long as when the baseline was measured;\n"
-                            + "median over JVMs, bootstrap confidence interval;"
-                            + " p: exact Mann-Whitney test, Bonferroni-corrected"));
-        }
-        if (!realCases.isEmpty()) {
-            notes.add(new Fact(
-                    "real",
-                    "throughput, median latency and the main resources are WORSE only beyond their noise;\n"
-                            + "the other metrics, such as tail latency and availability, are not compared"));
-        }
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
         addNote(
                 notes,
-                MetricNote.Kind.INTERFERENCE,
+                Kind.INTERFERENCE,
                 "busy",
                 "other processes interfered with the baseline or with these runs; repeat on an idle machine");
-        addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
         addNote(
                 notes,
-                MetricNote.Kind.REDEFINED,
+                Kind.LOWER_BOUND,
+                "bounds",
+                "a run ended before the wait that these measure, so their change is unknown; add idle time at its end");
+        addNote(notes, Kind.NEW, "new", "not in the baseline, so not compared");
+        addNote(
+                notes,
+                Kind.REDEFINED,
                 "redefined",
                 "compared only as wholeRun.NAME, where that exists, until the baseline is saved again");
         addNote(
                 notes,
-                MetricNote.Kind.LOWER_BOUND,
-                "bounds",
-                "a run ended before the wait that these measure, so their change is unknown");
-        addNote(
-                notes,
-                MetricNote.Kind.UNKNOWN_DIRECTION,
+                Kind.UNKNOWN_DIRECTION,
                 "unknown",
                 "any change counts as worse until Protocol.metrics() gives a direction");
-        notes.add(new Fact("baseline", "saved by lockstep " + version));
-        return new Facts(notes);
+        return notes;
     }
 
-    /** Returns whether a case or the CPU cost per event regressed. */
-    private boolean isRegression() {
-        return hasHigherCosts() || cases.stream().anyMatch(CaseComparison::isRegression);
+    private void addNote(List<String> notes, Kind kind, String label, String text) {
+        naming(Wrapping.labelled(label, text), cases, (one, note) -> note.kind() == kind)
+                .ifPresent(notes::add);
     }
 
-    /** Returns whether a metric is worse on average, but not significantly, or could not be measured reliably. */
-    @Internal
-    public boolean isInconclusive() {
-        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty() || hasInterference() || hasUnratedMetrics();
-    }
-
-    /** Returns whether a redefinition or a lower bound could hide a regression in a case whose runs have changed. */
-    private boolean hasUnratedMetrics() {
-        return cases.stream()
-                .filter(one -> one.same() < one.seeds())
-                .anyMatch(one -> one.notes().stream()
-                        .anyMatch(note -> note.kind() == MetricNote.Kind.REDEFINED
-                                || (note.kind() == MetricNote.Kind.LOWER_BOUND && note.now() < one.seeds())));
-    }
-
-    private boolean hasInterference() {
-        return !noted(cases, MetricNote.Kind.INTERFERENCE).isEmpty();
-    }
-
-    /** Returns the text of the verdict. */
-    private String outcome() {
-        long worse = cases.stream().filter(CaseComparison::isRegression).count();
-        List<String> open = noted(cases, MetricNote.Kind.INCONCLUSIVE);
-        String none = open.isEmpty()
-                ? "no case is worse"
-                : "no significant regression, but INCONCLUSIVE without more seeds: " + String.join(", ", open);
-        return (worse == 0 ? none : "WORSE in " + worse + " of " + cases.size() + " cases")
-                + (worse == 0 && hasUnratedMetrics() ? "; INCONCLUSIVE for redefined metrics and lower bounds" : "")
-                + (hasInterference() ? "; timings are INCONCLUSIVE, because other processes interfered" : "")
-                + (hasHigherCosts() ? "; EVENTS COST MORE" : "");
-    }
-
-    private boolean hasHigherCosts() {
-        return costs != null && costs.isRegression();
-    }
-
-    /** Returns the CPU time per event compared with the baseline, or an empty table if it was not compared. */
-    private TextTable costs() {
-        if (costs == null || costs.impossible() != null) {
-            return new TextTable();
+    private List<String> gates() {
+        List<String> lines = new ArrayList<>();
+        if (cases.size() > realCases.size()) {
+            lines.add(gateLine(gated.stream()
+                    .filter(one -> !realCases.contains(one.gated().name()))
+                    .map(GatedCase::gate)));
         }
+        if (!realCases.isEmpty()) {
+            lines.add("real cases compare only throughput, median latency and the main resources, beyond their noise");
+        }
+        return lines;
+    }
+
+    /** Says which metrics can fail a comparison, given the gate of each case. */
+    static String gateLine(Stream<@Nullable List<String>> gates) {
+        List<String> texts = gates.map(gate -> gate == null ? "all metrics" : String.join(", ", gate))
+                .distinct()
+                .toList();
+        return Wrapping.labelled(
+                "gates on",
+                texts.size() == 1 ? texts.get(0) : "the headline metrics of each case, or all if it has none");
+    }
+
+    private TextTable caseTable() {
+        TextTable table = new TextTable().text("case", "behaviour");
+        cases.forEach(one -> table.row(one.name(), behaviour(one)));
+        return table;
+    }
+
+    /** The table of CPU costs belongs to the answer, because it is measured only on request. */
+    private void addCosts(Outcome outcome) {
+        if (costs != null && costs.impossible() != null) {
+            outcome.undecided("INCOMPLETE: real CPU time was not compared: " + costs.impossible());
+        } else if (costs != null) {
+            outcome.summary()
+                    .answer(costTable(costs))
+                    .answer(
+                            List.of(
+                                    "CPU time relative to a fixed calibration workload, which now takes "
+                                            + ReportNumbers.hundredths(costs.machine())
+                                            + " times as long as when the baseline was measured",
+                                    "median over JVMs, bootstrap confidence interval; p: exact Mann-Whitney test, Bonferroni-corrected"));
+        }
+    }
+
+    private static TextTable costTable(CostComparison costs) {
         TextTable table = new TextTable()
                 .text("CPU time per event")
                 .figures("baseline", "current", "ratio", "95 % CI", "p")
                 .text("");
         for (CostDifference one : costs.protocols()) {
-            table.row(row(
+            table.row(
                     one.protocol(),
                     ReportNumbers.thousandths(one.before()),
                     ReportNumbers.thousandths(one.now()),
@@ -327,7 +263,7 @@ public final class BaselineReport {
                     ReportNumbers.thousandths(one.ratio().low()) + " to "
                             + ReportNumbers.thousandths(one.ratio().high()),
                     Numbers.probability(one.probability()),
-                    one.isSlower() ? "SLOWER" : ""));
+                    one.isSlower() ? "SLOWER" : "");
         }
         return table;
     }
@@ -341,17 +277,5 @@ public final class BaselineReport {
         return one.same() == one.seeds()
                 ? "unchanged"
                 : "changed with " + (one.seeds() - one.same()) + " of " + one.seeds() + " seeds";
-    }
-
-    private static String relative(Difference difference) {
-        Double relative = difference.relative();
-        Double halfWidth = difference.difference().halfWidth();
-        if (relative == null) {
-            return "";
-        }
-        String mean = String.format(Locale.ROOT, "%+.1f", 100 * relative);
-        return halfWidth == null
-                ? mean + " %"
-                : mean + String.format(Locale.ROOT, " ± %.1f %%", 100 * halfWidth / Math.abs(difference.first()));
     }
 }

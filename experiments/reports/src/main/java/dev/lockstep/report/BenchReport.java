@@ -14,9 +14,9 @@ import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
-import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.ResourceValues;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
@@ -25,6 +25,7 @@ import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepResult;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,10 +40,12 @@ import org.jspecify.annotations.Nullable;
 /** The report on a benchmark suite. Cases that did not run are omitted. */
 public final class BenchReport {
 
-    private static final String LEGEND = """
-            measured: the worst run. Every run must meet the bounds of a grade and all looser ones.
-            target: what the model predicts; acceptable: good enough; critical: required.
-            A case is MISSED if it violates a critical bound or if a check fails.""";
+    private static final List<String> LEGEND = List.of(
+            "measured: the worst run. Every run must meet the bounds of a grade and all looser ones.",
+            "target: what the model predicts; acceptable: good enough; critical: required, or the case is MISSED");
+
+    /** The rows that fit a screen, together with the rest of a summary. */
+    private static final int MAX_ROWS = 14;
 
     private static final double MICROS = 1e6;
     private static final double PERCENT = 100;
@@ -81,29 +84,60 @@ public final class BenchReport {
         this(suite, result, grades, longRuns, List.of(), Map.of());
     }
 
-    /** Returns the verdict, the cases that were missed and the number of cases with each grade. */
-    @Internal
-    public Summary summary() {
-        List<String> missed = rows().stream()
-                .filter(index -> grades.grade(index) == Grade.MISSED)
-                .map(index -> "missed       " + suite.cases().get(index).name())
-                .toList();
-        return new Summary().verdict(verdict()).findings(missed).results(TextWriter.lines(totals()));
-    }
-
     /** Prints each case's grade with the bounds that limit it, the scaling of throughput, and the cost of long runs. */
     public void print(PrintStream out) {
-        content().print(out);
+        alone(new Facts(List.of())).print(out);
     }
 
-    Report content() {
+    /** Returns the outcome of a suite whose runs were not logged. */
+    Outcome alone(Facts cost) {
+        Outcome outcome = outcome(cost).with(RunLog.of(result));
+        outcome.summary().setUp(SetUpText.ofCases(result.plan()));
+        return outcome;
+    }
+
+    /** Returns the outcome. Its table has the cases with the worst grades: all that were missed, and as many others as fit. */
+    @Internal
+    public Outcome outcome(Facts cost) {
+        List<Integer> worstFirst = rows().stream()
+                .sorted(Comparator.comparing(grades::grade, Comparator.reverseOrder()))
+                .toList();
+        int shown = 0;
+        int lines = 0;
+        for (int index : worstFirst) {
+            lines += Math.max(1, grades.figures(index).size());
+            shown += shown == 0 || lines <= MAX_ROWS || grades.grade(index) == Grade.MISSED ? 1 : 0;
+        }
+        List<Integer> rest = worstFirst.subList(shown, worstFirst.size());
+        Report details = details(rest).gap().cost(cost).textOnly(Origin.lines());
+        Outcome outcome = new Outcome("Benchmark", details).json(this::toJson);
+        outcome.summary()
+                .verdict(verdict())
+                .answer(new GradeTable(suite, worstFirst.subList(0, shown), grades).table())
+                .answer(
+                        rest.isEmpty()
+                                ? List.of()
+                                : List.of("the details have " + ReportNumbers.counted(rest.size(), "more case")
+                                        + ", none with a worse grade"))
+                .answer(LEGEND)
+                .answer(Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded())));
+        leaks().ifPresent(outcome::undecided);
+        if (!recommendations.isEmpty()) {
+            outcome.summary()
+                    .footer(
+                            "advice",
+                            "the details have " + ReportNumbers.counted(recommendations.size(), "recommendation"));
+        }
+        return outcome;
+    }
+
+    private Report details(List<Integer> otherCases) {
         BenchCharts charts = new BenchCharts(suite, result, grades, rows());
-        Report report = new Report("Grades", "Recommendations").banner(verdict());
-        report.pageOnly(charts::byCategory).table(new GradeTable(suite, rows(), grades).table());
+        Report report = new Report("Grades", "Recommendations");
+        report.table(new GradeTable(suite, otherCases, grades).table()).pageOnly(charts::byCategory);
         report.section("Throughput and latency").table(caseTable()).gap();
         report.prose(
                 "mean over seeds " + result.plan().seeds() + (result.plan().alone() > 0 ? ", or of one long run" : ""));
-        report.section("Grades").prose(LEGEND);
         charts.categories().forEach(category -> report.section(category).charts(() -> charts.of(category)));
         List<ScalingGroup> groups = scalingGroups();
         if (!groups.isEmpty()) {
@@ -116,12 +150,7 @@ public final class BenchReport {
         if (!recommendations.isEmpty()) {
             addRecommendations(report.section("Recommendations"));
         }
-        report.gap().textOnly(leaks().stream().toList());
-        return report.findings(totals());
-    }
-
-    private Facts totals() {
-        return Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded()));
+        return report;
     }
 
     private void addRecommendations(Report report) {
@@ -143,11 +172,9 @@ public final class BenchReport {
         long missed = rows().stream()
                 .filter(index -> grades.grade(index) == Grade.MISSED)
                 .count();
-        if (missed == 0 && leaks().isPresent()) {
-            return new Verdict(Tone.WARNING, "every case meets its critical bounds, but " + leaks().get());
-        }
         return missed == 0
-                ? new Verdict(Tone.GOOD, "every case meets its critical bounds")
+                ? new Verdict(
+                        Tone.GOOD, "every case " + (result.isComplete() ? "" : "so far ") + "meets its critical bounds")
                 : new Verdict(Tone.BAD, missed + " of " + rows().size() + " cases MISSED their critical bounds");
     }
 

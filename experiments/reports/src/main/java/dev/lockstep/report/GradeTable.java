@@ -20,26 +20,23 @@ record GradeTable(BenchSuite suite, List<Integer> rows, BenchGrades grades) {
 
     private static final String CHECK_FAILED = "a check failed";
 
-    /** Returns a row for each metric that has bounds, grouped by category. */
+    /** Returns a row for each metric that has bounds. */
     TextTable table() {
         TextTable table = new TextTable()
                 .text("case", "grade", "metric", "measured vs. target")
                 .figures("acceptable", "critical");
-        String category = "";
         for (int index : rows) {
             BenchCase one = suite.cases().get(index);
-            if (!one.category().equals(category)) {
-                category = one.category();
-                table.row(category, "", "", "", "", "");
-            }
-            Cell name = Cell.of("  " + one.name());
+            Cell name = Cell.of(one.name());
             Cell grade = new Cell(grades.grade(index).text(), BenchReport.tone(grades.grade(index)));
-            if (grades.hasFailedCheck(index)) {
+            if (grades.hasFailedCheck(index) || grades.figures(index).isEmpty()) {
                 table.row(
                         name,
                         grade,
                         Cell.of(""),
-                        new Cell(CHECK_FAILED, BenchReport.tone(Grade.MISSED)),
+                        grades.hasFailedCheck(index)
+                                ? new Cell(CHECK_FAILED, BenchReport.tone(Grade.MISSED))
+                                : Cell.of("no bounds"),
                         Cell.of(""),
                         Cell.of(""));
                 name = Cell.of("");

@@ -14,11 +14,10 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +28,9 @@ import java.util.function.ToDoubleFunction;
 /** The result of the growth benchmark. */
 @Internal
 public final class GrowthReport {
+
+    private static final List<Grade> WORST_FIRST =
+            List.of(Grade.FAILED, Grade.FLAGGED, Grade.UNDECIDED, Grade.OK, Grade.NOT_APPLICABLE);
 
     private final List<GrowthRow> rows;
     private final int planned;
@@ -41,33 +43,32 @@ public final class GrowthReport {
         this.wallSeconds = wallSeconds;
     }
 
-    /** Returns whether a row was flagged or a run failed. */
-    public boolean hasFailed() {
-        return count(Grade.FLAGGED) + count(Grade.FAILED) > 0;
+    /** Returns the outcome. A failure decides even if the benchmark was interrupted. */
+    public Outcome outcome() {
+        Report details = new Report(Report.RESULT).section("Runs").table(runTable());
+        details.gap()
+                .prose(
+                        "base: the rate or fault size of the base run; work, CPU: the ratios of the largest run to it",
+                        "MiB at n, at t: the live heap with n nodes for 10t, and with 10n nodes for t");
+        details.gap()
+                .cost(Facts.of(new Fact("wall time", NumberFormats.fixed(wallSeconds, 1) + " s")))
+                .textOnly(Origin.lines());
+        Outcome outcome = new Outcome("Growth benchmark", details).json(this::toJson);
+        addVerdict(outcome);
+        outcome.summary()
+                .findings(findings(Grade.FAILED))
+                .findings(findings(Grade.FLAGGED))
+                .undecided(findings(Grade.UNDECIDED))
+                .notes(findings(Grade.NOT_APPLICABLE))
+                .answer(table())
+                .answer(
+                        List.of(
+                                "ns/unit, MiB: CPU time per unit of work (an event, or 64 bytes sent) and heap of the largest run",
+                                "vs.: its ns/unit relative to n nodes, duration t, no faults, and the base rate or fault size"));
+        return outcome;
     }
 
-    /** Returns whether any row was measured and found within its limits. */
-    public boolean hasPassedRow() {
-        return count(Grade.OK) > 0;
-    }
-
-    /** Returns the verdict and what the flagged rows show. */
-    public Summary summary() {
-        return new Summary()
-                .verdict(verdict())
-                .findings(rows.stream().flatMap(row -> findings(row).stream()).toList());
-    }
-
-    public void print(PrintStream out) {
-        content().print(out);
-        Origin.lines().forEach(out::println);
-    }
-
-    public Page page(String command) {
-        return content().page("Growth benchmark", ReportNumbers.counted(rows.size(), "row"), command);
-    }
-
-    public Map<String, Object> toJson() {
+    private Map<String, Object> toJson() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("origin", Origin.fields());
         json.put("complete", rows.size() == planned);
@@ -92,41 +93,16 @@ public final class GrowthReport {
         return json;
     }
 
-    private Report content() {
-        List<GrowthRow> pairs =
-                rows.stream().filter(row -> row.condition().isPair()).toList();
-        List<GrowthRow> others =
-                rows.stream().filter(row -> !row.condition().isPair()).toList();
-        Report report = new Report(Report.RESULT);
-        if (!others.isEmpty()) {
-            report.table(table(others))
-                    .gap()
-                    .prose(
-                            "ns/unit: CPU time per unit of work (an event, or 64 bytes sent) with 10n nodes for 10t.",
-                            "vs. n, vs. t, vs. calm: its ratio to the run with n nodes, of duration t, and without faults.",
-                            "MiB: live heap with 10n nodes for 10t; at n, at t: in the two smaller runs.")
-                    .gap();
-        }
-        if (!pairs.isEmpty()) {
-            report.table(pairTable(pairs))
-                    .gap()
-                    .prose(
-                            "ns/unit: CPU time per unit of work at 10 times the base rate, or with 10 times the faulty and total nodes.",
-                            "work, CPU, CPU/unit: the ratios of that run to the base run.")
-                    .gap();
-        }
-        return report.findings(
-                        rows.stream().flatMap(row -> findings(row).stream()).toList())
-                .verdict(verdict())
-                .cost(Facts.of(new Fact("wall time", NumberFormats.fixed(wallSeconds, 1) + " s")));
-    }
-
-    private static TextTable table(List<GrowthRow> rows) {
+    /** Returns the ratios that are graded, the worst grade first. */
+    private TextTable table() {
         TextTable table = new TextTable()
                 .text("protocol", "condition", "links")
-                .figures("n", "t", "ns/unit", "vs. n", "vs. t", "vs. calm", "MiB", "at n", "at t")
+                .keyed()
+                .figures("n", "t", "ns/unit", "vs. n", "vs. t", "vs. calm", "vs. base", "MiB")
                 .text("grade");
-        for (GrowthRow row : rows) {
+        for (GrowthRow row : rows.stream()
+                .sorted(Comparator.comparing(one -> WORST_FIRST.indexOf(one.grade())))
+                .toList()) {
             table.row(
                     Cell.of(row.protocol()),
                     Cell.of(row.condition().label()),
@@ -137,32 +113,27 @@ public final class GrowthReport {
                     ratio(row, Aspect.CPU_BY_NODES),
                     ratio(row, Aspect.CPU_BY_TIME),
                     ratio(row, Aspect.CPU_BY_FAULT),
+                    ratio(row, row.condition() == Condition.LOADED ? Aspect.CPU_BY_RATE : Aspect.CPU_BY_FAULT_SIZE),
                     heap(row, Size.FULL),
-                    heap(row, Size.SMALL),
-                    heap(row, Size.SHORT),
                     grade(row.grade()));
         }
         return table;
     }
 
-    private static TextTable pairTable(List<GrowthRow> rows) {
+    private TextTable runTable() {
         TextTable table = new TextTable()
                 .text("protocol", "condition", "links")
-                .figures("n", "t", "base", "ns/unit", "work", "CPU", "CPU/unit")
-                .text("grade");
+                .figures("base", "work", "CPU", "MiB at n", "at t");
         for (GrowthRow row : rows) {
             table.row(
                     Cell.of(row.protocol()),
                     Cell.of(row.condition().label()),
                     Cell.of(label(row.links())),
-                    Cell.of(ReportNumbers.integer(row.nodes())),
-                    Cell.of(DurationText.format(row.duration())),
                     Cell.of(Objects.requireNonNullElse(row.varied(), ReportNumbers.NONE)),
-                    unitCost(row),
                     growth(row, Usage::work),
                     growth(row, Usage::cpuSeconds),
-                    ratio(row, row.condition() == Condition.LOADED ? Aspect.CPU_BY_RATE : Aspect.CPU_BY_FAULT_SIZE),
-                    grade(row.grade()));
+                    heap(row, Size.SMALL),
+                    heap(row, Size.SHORT));
         }
         return table;
     }
@@ -195,7 +166,7 @@ public final class GrowthReport {
     }
 
     private static Cell heap(GrowthRow row, Size size) {
-        Usage run = row.runs().get(size);
+        Usage run = row.condition().isPair() ? null : row.runs().get(size);
         return Cell.of(run == null ? ReportNumbers.NONE : NumberFormats.fixed(run.heapMebibytes(), 1));
     }
 
@@ -206,6 +177,13 @@ public final class GrowthReport {
             case UNDECIDED -> new Cell(grade.name(), Tone.WARNING);
             case FLAGGED, FAILED -> new Cell(grade.name(), Tone.BAD);
         };
+    }
+
+    private List<String> findings(Grade grade) {
+        return rows.stream()
+                .filter(row -> row.grade() == grade)
+                .flatMap(row -> findings(row).stream())
+                .toList();
     }
 
     private static List<String> findings(GrowthRow row) {
@@ -235,14 +213,29 @@ public final class GrowthReport {
         };
     }
 
-    private Verdict verdict() {
+    private void addVerdict(Outcome outcome) {
         long skipped = count(Grade.NOT_APPLICABLE);
         String text = count(Grade.OK) + " ok, " + count(Grade.FLAGGED) + " flagged, " + count(Grade.FAILED)
                 + " failed, " + count(Grade.UNDECIDED) + " undecided"
                 + (skipped > 0 ? ", " + skipped + " not applicable" : "")
                 + (rows.size() < planned ? "; interrupted, " + (planned - rows.size()) + " not run" : "");
-        Tone passed = skipped < planned && count(Grade.OK) + skipped == planned ? Tone.GOOD : Tone.WARNING;
-        return new Verdict(hasFailed() ? Tone.BAD : passed, text);
+        int failures = rows.stream()
+                .mapToInt(row -> row.failures() + row.flags().size())
+                .sum();
+        if (failures > 0) {
+            outcome.summary().verdict(new Verdict(Tone.BAD, text));
+            if (rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum() == failures) {
+                outcome.withoutVerdict(Outcome.CHECK_THREW);
+            }
+        } else if (rows.size() < planned) {
+            outcome.interrupted(text);
+        } else if (count(Grade.OK) == 0) {
+            outcome.undecided(text).withoutVerdict("every row is undecided or not applicable");
+        } else if (count(Grade.UNDECIDED) > 0) {
+            outcome.undecided(text);
+        } else {
+            outcome.summary().verdict(new Verdict(Tone.GOOD, text));
+        }
     }
 
     private long count(Grade grade) {

@@ -37,10 +37,12 @@ public final class Outcome {
         /** Nothing failed, but the result is not established. A command succeeds, and an assertion does not. */
         UNDECIDED,
         FAILED,
-        /** Only the code of checks failed, so nothing is known of the system. */
+        /** Nothing is known of the system, as when only the code of checks failed. */
         NO_VERDICT,
         INTERRUPTED
     }
+
+    static final String CHECK_THREW = "a check threw an exception";
 
     private final Summary summary = new Summary();
     private final String title;
@@ -53,6 +55,7 @@ public final class Outcome {
     private @Nullable Function<String, Page> formerPage;
     private Optional<String> fingerprint = Optional.empty();
     private boolean toleratesFailures;
+    private Optional<String> whyNoVerdict = Optional.empty();
     private boolean isUndecided;
     private boolean isInterrupted;
 
@@ -84,6 +87,17 @@ public final class Outcome {
         summary.verdict(new Verdict(Tone.WARNING, verdict));
         isUndecided = true;
         return this;
+    }
+
+    /** Declares that nothing is known of the system, whatever the verdicts say. */
+    public Outcome withoutVerdict(String cause) {
+        whyNoVerdict = Optional.of(cause);
+        return this;
+    }
+
+    /** Returns the cause of {@link Status#NO_VERDICT}. */
+    public String whyNoVerdict() {
+        return whyNoVerdict.orElse(CHECK_THREW);
     }
 
     /** Adds the verdict of a study that was stopped, such as {@code interrupted: 3 of 10 runs}. */
@@ -163,6 +177,8 @@ public final class Outcome {
                 .filter(verdict -> !toleratesFailures || !ofChecks.equals(Optional.of(verdict)));
         if (isInterrupted) {
             return Status.INTERRUPTED;
+        } else if (whyNoVerdict.isPresent()) {
+            return Status.NO_VERDICT;
         } else if (counted.anyMatch(verdict -> verdict.tone() == Tone.BAD)) {
             return new RunLogReport(log).hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
         }

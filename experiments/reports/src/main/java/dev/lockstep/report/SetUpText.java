@@ -63,6 +63,16 @@ public final class SetUpText {
                 + (fixed.isEmpty() ? "" : "; " + fixed);
     }
 
+    /** Describes the runs of a suite or baseline, whose cells are called cases. */
+    public static String ofCases(SweepPlan plan) {
+        List<Scenario> scenarios = plan.cells().stream().map(Cell::scenario).toList();
+        return of(
+                        scenarios.size() == 1 ? scenarios.get(0).name() : scenarios.size() + " cases",
+                        scenarios,
+                        plan.seeds())
+                + (plan.alone() == 0 ? "" : "; " + plan.alone() + " long-running, with only the first seed");
+    }
+
     /** Describes the runs of some scenarios with the same seeds. */
     public static String of(String name, List<Scenario> scenarios, Seeds seeds) {
         return of(name, scenarios, SetUpText::load, seeds);

@@ -16,8 +16,8 @@ final class SuiteChangeFacts {
         List<Fact> facts = new ArrayList<>();
         addFields(facts, "default", changes.defaults());
         addFields(facts, "edited", changes.edited());
-        addCases(facts, "added", "not in the baseline, so not run", changes.added());
-        addCases(facts, "removed", "not in the suite, so not compared", changes.removed());
+        addCases(facts, "added", "not in the baseline, so not compared", changes.added());
+        addCases(facts, "removed", "only in the baseline, so not compared", changes.removed());
         if (!changes.withStoredDefaults().isEmpty()) {
             facts.add(new Fact(
                     "defaults",

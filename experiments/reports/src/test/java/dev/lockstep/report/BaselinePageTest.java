@@ -17,7 +17,7 @@ class BaselinePageTest {
 
     @Test
     void eventsThatCostMoreMakeAPageBadThoughNoCaseIsWorse() {
-        assertThat(opening(true)).isEqualTo(new Verdict(Tone.BAD, "no case is worse; EVENTS COST MORE"));
+        assertThat(opening(true)).isEqualTo(new Verdict(Tone.BAD, "REGRESSION: EVENTS COST MORE real CPU time"));
         assertThat(opening(false)).isEqualTo(new Verdict(Tone.GOOD, "no case is worse"));
     }
 
@@ -29,7 +29,7 @@ class BaselinePageTest {
         assertThat(opening(new BaselineReport(List.of(busy), "0.1", null)))
                 .isEqualTo(new Verdict(
                         Tone.WARNING,
-                        "no case is worse; timings are INCONCLUSIVE, because other processes interfered"));
+                        "timings are INCONCLUSIVE, because other processes interfered: latencyP50Millis"));
     }
 
     private static Block opening(boolean isSlower) {

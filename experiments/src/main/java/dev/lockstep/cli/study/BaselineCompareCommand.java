@@ -4,6 +4,7 @@ import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
 import dev.lockstep.bench.BaselineRerun;
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.bench.GateChoice;
 import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
                 "Rerun the scenarios and seeds of a baseline, and report changed runs and regressed" + " metrics.%n",
         footer = {
             "",
-            "Simulation is deterministic, so any difference in events is a change in behaviour. A metric",
+            "Simulation is deterministic, so any difference in events is a change in behaviour. A gated metric",
             "regresses if it worsens by more than the tolerance and its 95%% confidence interval across seeds",
             "is on the worse side. A missing metric, or a change in one without a registered direction, also",
             "counts.",
@@ -71,6 +72,9 @@ public final class BaselineCompareCommand extends Subcommand {
     private Workers workers = new Workers();
 
     @Mixin
+    private final GateOptions gate = new GateOptions();
+
+    @Mixin
     private final RepeatOption repetition = new RepeatOption();
 
     public BaselineCompareCommand(Terminal terminal) {
@@ -85,13 +89,18 @@ public final class BaselineCompareCommand extends Subcommand {
                 ? BaselineRerun.of(stored)
                 : BaselineRerun.of(stored, BenchSuite.read(suite).withoutAlone());
         Baseline baseline = rerun.baseline();
-        BaselineComparison comparison = new BaselineComparison(baseline, allowed);
         int repeat = repeat(baseline.costs());
         if (repeat > 0 && !rerun.changes().hasSameCases()) {
             throw new InvalidInputException("--repeat must be 0, as the CPU measurements of " + name
                     + " include cases that " + suite + " edits or removes");
         }
         SweepExecution execution = rerun.arms().prepare(Seeds.parse(baseline.seeds()), workers.count());
+        GateChoice choice = gate.choice(execution.plan());
+        choice.withoutValues(baseline).ifPresent(missing -> {
+            throw new InvalidInputException(
+                    GateOptions.MEASURE + " must name metrics with values, but " + name + " has " + missing);
+        });
+        BaselineComparison comparison = new BaselineComparison(choice.applyTo(baseline), allowed);
 
         BaselineOutput output = new BaselineOutput(
                 baseline,

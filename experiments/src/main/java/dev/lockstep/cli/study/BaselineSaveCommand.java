@@ -1,31 +1,27 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.bench.GateChoice;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.cli.CommandEntryPoint;
-import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.Costs;
-import dev.lockstep.page.Page;
-import dev.lockstep.report.FormerOutput;
-import dev.lockstep.report.Outcome;
+import dev.lockstep.report.BaselineSaveOutput;
 import dev.lockstep.report.Summary;
+import dev.lockstep.report.SweepOutput;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.sweep.SweepRun;
-import dev.lockstep.threshold.Thresholds;
-import java.io.PrintStream;
-import java.nio.file.Path;
+import dev.lockstep.sweep.SweepPlan;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -46,6 +42,9 @@ public final class BaselineSaveCommand extends Subcommand {
     private final SuiteSelection selection = new SuiteSelection();
 
     @Mixin
+    private final GateOptions gate = new GateOptions();
+
+    @Mixin
     private final RepeatOption repetition = new RepeatOption();
 
     public BaselineSaveCommand(Terminal terminal) {
@@ -60,109 +59,29 @@ public final class BaselineSaveCommand extends Subcommand {
         BenchSuite suite = selection.suite().withoutAlone();
         SweepExecution execution = selection.execution(suite);
 
+        GateChoice choice = gate.choice(execution.plan());
+
         BenchOutput bench = new BenchOutput(suite, execution, Spawning.measure(suite), selection::rerunArguments, null);
-        BaselineSaveOutput output = new BaselineSaveOutput(session, execution, suite, bench, place, repeat);
-        SweepTask task = new SweepTask(execution, output);
-        Outcome outcome = CommandEntryPoint.run(task, session);
-        output.write(task.result(), session.messages());
-        return ExitCode.of(outcome, session);
+        BaselineRecorder recorder = new BaselineRecorder(execution.plan(), suite);
+        SweepOutput output = new BaselineSaveOutput(bench, recorder, place.text(), (result, summary) -> {
+            Costs costs = repeat == 0 ? null : measureCosts(result.plan(), repeat, summary);
+            Baseline baseline = choice.forSaving(GateOptions.MEASURE, recorder.baseline(costs));
+            place.save(baseline);
+            return Optional.of(baseline);
+        });
+        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
     }
 
-    /** Prints the same output as {@code lockstep bench}, and saves the baseline once all runs have finished. */
-    private static final class BaselineSaveOutput implements FormerOutput {
-
-        private final CommandSession session;
-        private final SweepExecution execution;
-        private final BenchOutput bench;
-        private final BaselineRecorder recorder;
-        private final BaselineLocation place;
-        private final int repeat;
-
-        /**
-         * Creates the output.
-         *
-         * @param repeat the number of JVMs that measure CPU costs, or 0 for none
-         */
-        BaselineSaveOutput(
-                CommandSession session,
-                SweepExecution execution,
-                BenchSuite suite,
-                BenchOutput bench,
-                BaselineLocation place,
-                int repeat) {
-            this.session = session;
-            this.execution = execution;
-            this.bench = bench;
-            this.recorder = new BaselineRecorder(execution.plan(), suite);
-            this.place = place;
-            this.repeat = repeat;
-        }
-
-        @Override
-        public void completed(SweepRun run) {
-            bench.completed(run);
-            recorder.completed(run);
-        }
-
-        @Override
-        public void printHeading(PrintStream out) {
-            bench.printHeading(out);
-        }
-
-        @Override
-        public Summary summary(SweepResult result, double wallSeconds) {
-            return bench.summary(result, wallSeconds);
-        }
-
-        @Override
-        public void print(PrintStream out, SweepResult result, double wallSeconds) {
-            bench.print(out, result, wallSeconds);
-        }
-
-        public void write(SweepResult result, PrintStream out) {
-            bench.write(result, out);
-            if (!result.isComplete()) {
-                return;
-            }
-            Costs costs = null;
-            if (repeat > 0) {
-                out.flush();
-                List<Scenario> scenarios =
-                        execution.plan().cells().stream().map(Cell::scenario).toList();
-                costs = RepeatOption.measure(scenarios, execution.plan().seeds().at(0), repeat, session);
-                out.println(String.format(
+    private Costs measureCosts(SweepPlan plan, int repeat, Summary summary) {
+        List<Scenario> scenarios = plan.cells().stream().map(Cell::scenario).toList();
+        Costs costs = RepeatOption.measure(scenarios, plan.seeds().at(0), repeat, session);
+        summary.footer(
+                "costs",
+                String.format(
                         Locale.ROOT,
-                        "costs        measured in %d JVMs; a step of the calibration load takes %.1f ns",
+                        "measured in %d JVMs; a step of the calibration load takes %.1f ns",
                         repeat,
                         costs.calibrationNanos()));
-            }
-            place.save(recorder.baseline(costs));
-            out.println("baseline     " + place.text());
-        }
-
-        @Override
-        public boolean isGood() {
-            return bench.isGood();
-        }
-
-        @Override
-        public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-            return bench.page(result, thresholds, wallSeconds, command);
-        }
-
-        @Override
-        public Object toJson(SweepResult result, double wallSeconds) {
-            return bench.toJson(result, wallSeconds);
-        }
-
-        @Override
-        public CellColumns columns() {
-            return bench.columns();
-        }
-
-        @Override
-        public void saved(Path folder) {
-            bench.saved(folder);
-        }
+        return costs;
     }
 }

@@ -9,7 +9,6 @@ import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SuiteTable;
 import dev.lockstep.runner.SweepTask;
 import dev.lockstep.sweep.SweepExecution;
@@ -83,10 +82,7 @@ public final class BenchCommand extends Subcommand {
         SweepExecution execution = selection.execution(suite);
 
         BenchOutput output = new BenchOutput(suite, execution, Spawning.measure(suite), this::rerunArguments, csv);
-        SweepTask task = new SweepTask(execution, output);
-        Outcome outcome = CommandEntryPoint.run(task, session);
-        output.write(task.result(), session.messages());
-        return ExitCode.of(outcome, session);
+        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
     }
 
     private List<String> rerunArguments(String name, List<String> assignments) {

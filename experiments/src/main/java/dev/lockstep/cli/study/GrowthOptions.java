@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.growth.Condition;
 import dev.lockstep.growth.GrowthBenchmark;
@@ -11,6 +12,7 @@ import dev.lockstep.growth.GrowthRow;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.GrowthReport;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Protocols;
@@ -29,7 +31,7 @@ final class GrowthOptions {
 
     private static final List<String> OWN = List.of("--growth", "--condition", "--links", "--budget");
     private static final List<String> SHARED =
-            List.of("--protocol", "--quick", "--set", "--json", "--report", "--summary");
+            List.of("--protocol", "--quick", "--set", "--json", "--report", "--summary", "--verbose");
 
     /** The conditions of {@code --quick}, which together vary every dimension. */
     private static final List<Condition> QUICK =
@@ -89,29 +91,14 @@ final class GrowthOptions {
     int run(CommandSession session, List<String> protocols, List<String> assignments, boolean isQuick) {
         StopWatch watch = StopWatch.start();
         List<Supplier<GrowthRow>> planned = plan(protocols, assignments, isQuick);
-        session.status("growth   " + planned.size() + (planned.size() == 1 ? " row" : " rows"));
+        String setUp = "growth: " + NumberFormats.counted(planned.size(), "row")
+                + ", each from n nodes for t to 10 times the nodes, duration, rate or fault size";
+        session.status(setUp);
         List<GrowthRow> rows = measure(session, planned);
-        GrowthReport report = new GrowthReport(rows, planned.size(), watch.wallSeconds());
-        if (session.isJson()) {
-            session.printJson(report.toJson());
-        } else {
-            session.printText(report.summary(), report::print);
-        }
-        session.writeReport(report::page);
-        if (report.hasFailed()) {
-            return ExitCode.ofFailure(
-                    rows.stream()
-                            .mapToInt(row -> row.failures() + row.flags().size())
-                            .sum(),
-                    rows.stream().mapToInt(GrowthRow::errorsOfChecks).sum(),
-                    session);
-        }
-        if (rows.size() < planned.size()) {
-            return ExitCode.INTERRUPTED;
-        }
-        return report.hasPassedRow()
-                ? ExitCode.HELD
-                : ExitCode.noVerdict("every row is undecided or not applicable", session);
+        Outcome outcome = new GrowthReport(rows, planned.size(), watch.wallSeconds()).outcome();
+        outcome.summary().setUp(setUp);
+        session.print(outcome);
+        return ExitCode.of(outcome, session);
     }
 
     private List<Supplier<GrowthRow>> plan(List<String> protocols, List<String> assignments, boolean isQuick) {

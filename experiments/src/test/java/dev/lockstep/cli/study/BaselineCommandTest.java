@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,11 +64,61 @@ class BaselineCommandTest {
         assertThat(worse.exitCode).isEqualTo(1);
         assertThat(worse.out)
                 .containsPattern("quick-echo +changed with 3 of 3 seeds")
-                .containsPattern("latencyP50Millis .* WORSE")
+                .containsPattern("quick-echo +p50 latency \\(ms\\) +0\\.5\\d* +18[\\d.]* .* WORSE")
                 .containsPattern("default +network.topology.mesh.delay was .* and is now 9ms: quick-echo")
                 .contains("WORSE in 1");
         JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file.toString(), "--json").out);
         assertThat(json.get("regression").booleanValue()).isTrue();
+    }
+
+    @Test
+    void onlyHeadlineMetricsGateUnlessOthersAreSelected() throws IOException {
+        String file = folder.resolve("baseline.json").toString();
+        assertThat(execute("baseline", "save", file, "--suite", suite).out)
+                .containsPattern("gates on +operationsPerSecond, ");
+        lowerMessages(Path.of(file), Path.of(file));
+
+        Output listed = execute("baseline", "compare", file);
+        assertThat(listed.exitCode).isZero();
+        assertThat(listed.out).containsPattern("messages[a-z ]* 1 .* worse, not gated");
+        JsonNode json = LockstepMapper.json().readTree(execute("baseline", "compare", file, "--json").out);
+        assertThat(json.at("/cases/0/otherChanges/0/difference/measure").asText())
+                .isEqualTo("messages");
+        assertThat(execute("baseline", "compare", file, "--all-metrics").exitCode)
+                .isEqualTo(1);
+        assertThat(execute("baseline", "compare", file, "--measure", "messages").exitCode)
+                .isEqualTo(1);
+        assertMistake("no value of outageMaxSeconds", "baseline", "compare", file, "--measure", "outageMaxSeconds");
+        assertMistake("cannot be combined", "baseline", "compare", file, "--measure", "messages", "--all-metrics");
+
+        for (String choice : List.of("--all-metrics", "--measure=messages")) {
+            execute("baseline", "save", file, "--suite", suite, choice);
+            lowerMessages(Path.of(file), Path.of(file));
+            assertThat(execute("baseline", "compare", file).exitCode).as(choice).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void everyReleasedBaselineStillGatesOnAllMetrics() throws IOException {
+        Path copy = folder.resolve("released.json");
+        try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
+            List<Path> released =
+                    files.filter(file -> file.endsWith("baseline.json")).toList();
+            assertThat(released).hasSizeGreaterThanOrEqualTo(3);
+            for (Path file : released) {
+                lowerMessages(file, copy);
+                Output output = execute("baseline", "compare", copy.toString());
+                assertThat(output.exitCode).as(file.toString()).isEqualTo(1);
+                assertThat(output.out)
+                        .containsPattern("messages[a-z ]* 1 .* WORSE")
+                        .containsPattern("gates on +all metrics");
+            }
+        }
+    }
+
+    /** Makes a metric that is no headline look worse now. */
+    private static void lowerMessages(Path baseline, Path target) throws IOException {
+        Files.writeString(target, Files.readString(baseline).replaceAll("\"messages\":[\\d.E]+", "\"messages\":1"));
     }
 
     @Test
@@ -78,7 +129,7 @@ class BaselineCommandTest {
         execute("baseline", "save", file, "--suite", suite, "--seeds", "1");
         assertThat(execute("baseline", "compare", file, "--suite", suite).out)
                 .contains("2 of 2 cases have unchanged")
-                .doesNotContain("edited", "default", "runtime ");
+                .doesNotContain("edited", "is now", " in the baseline, ");
 
         Files.writeString(
                 Path.of(suite),
@@ -130,7 +181,7 @@ class BaselineCommandTest {
                 "before");
         Output saved = execute("baseline", "save", "before", "--suite", suite, "--seeds", "1..2");
         assertThat(saved.err).isEmpty();
-        assertThat(saved.out).endsWith("baseline     before\n");
+        assertThat(saved.out).contains("baseline     before\n");
         assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 cases have unchanged fingerprints");
         assertThat(execute("baseline", "list").out).containsPattern("before +20\\S+ .* 1 +1\\.\\.2");
         JsonNode list = LockstepMapper.json().readTree(execute("baseline", "list", "--json").out);
@@ -143,12 +194,12 @@ class BaselineCommandTest {
         Path file = folder.resolve("baseline.json");
         execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1..2");
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"formatVersion\":4", "\"formatVersion\":99"));
+        Files.writeString(file, text.replace("\"formatVersion\":5", "\"formatVersion\":99"));
         assertMistake("has formatVersion=99, written by lockstep ", "baseline", "compare", file.toString());
         Files.writeString(file, text.replace("\"protocol\":\"echo\"", "\"protocol\":\"ehco\""));
         assertMistake("case quick-echo: protocol=ehco", "baseline", "compare", file.toString());
         Files.writeString(
-                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":4", "\"formatVersion\":1"));
+                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":5", "\"formatVersion\":1"));
         assertThat(execute("baseline", "compare", file.toString()).exitCode).isZero();
         assertMistake(
                 "has no CPU measurements to compare with", "baseline", "compare", file.toString(), "--repeat", "5");

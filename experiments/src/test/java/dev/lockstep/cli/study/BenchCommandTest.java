@@ -52,10 +52,10 @@ class BenchCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
-                .startsWith("bench   2 cases x 2 seeds = 4 runs\n")
-                .containsPattern(
-                        " latency +\n +quick-echo +acceptable +latency.p99 +5[\\d.]+ us of under 1 us +1 s +2 s ")
-                .containsPattern(" stress +\n +impossible +MISSED +latency.p99 +5[\\d.]+ us of under 1 us +2 us +3 us ")
+                .containsPattern("^2 cases: echo, 3 nodes, .*seeds 1..2\n1 of 2 cases MISSED")
+                .containsSubsequence("impossible", "quick-echo")
+                .containsPattern(" quick-echo +acceptable +latency.p99 +5[\\d.]+ us of under 1 us +1 s +2 s ")
+                .containsPattern(" impossible +MISSED +latency.p99 +5[\\d.]+ us of under 1 us +2 us +3 us ")
                 .contains("grades       0 target, 1 acceptable, 0 critical, 1 MISSED")
                 .contains("4 of 4 runs");
         assertThat(execute("bench", "--suite", suite, "--case", "quick-echo").exitCode)
@@ -63,9 +63,11 @@ class BenchCommandTest {
     }
 
     @Test
-    void theTableFitsIntoATerminalOf110Columns() {
-        assertThat(execute("bench", "--suite", suite, "--quick").out.lines())
-                .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(110));
+    void theTableFitsIntoATerminalOf100Columns() {
+        assertThat(execute("bench", "--suite", suite, "--quick", "--summary")
+                        .out
+                        .lines())
+                .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
     }
 
     @Test
@@ -105,12 +107,12 @@ class BenchCommandTest {
     void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws Exception {
         Files.writeString(Path.of(suite), SUITE.replace("category: latency", "alone: true\n    category: latency"));
         assertThat(execute("bench", "--suite", suite, "--quick").out)
-                .startsWith("bench   1 case x 2 seeds = 2 runs\n")
+                .containsPattern("^impossible: .*seeds 1..2\n")
                 .doesNotContain("quick-echo");
         Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo");
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out)
-                .startsWith("bench   0 cases x 2 seeds and 1 long-running, once each = 1 run\n")
+                .containsPattern("^quick-echo: .*; 1 long-running, with only the first seed\n")
                 .containsPattern("long run .*growth")
                 .contains("1 of 1 run in");
         JsonNode run = LockstepMapper.json()

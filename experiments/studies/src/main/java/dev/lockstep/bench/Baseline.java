@@ -38,8 +38,8 @@ public record Baseline(
         @Nullable Costs costs,
         @Internal @Nullable Integer runtimeRevision) {
 
-    /** Version 2 added costs, version 3 metric revisions, and version 4 written scenarios and lower bounds. */
-    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 4);
+    /** Version 2 added costs, version 3 metric revisions, version 4 written scenarios and lower bounds, and version 5 gates. */
+    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 5);
 
     /**
      * Validates the cases.
@@ -159,6 +159,11 @@ public record Baseline(
         return ScenarioTree.of(written).with(pinned).bind().toBuilder()
                 .name(one.name())
                 .build();
+    }
+
+    /** Returns whether the baseline was saved when every metric was gated. */
+    boolean precedesGates() {
+        return formatVersion < 5;
     }
 
     Baseline withCases(List<BaselineCase> kept) {

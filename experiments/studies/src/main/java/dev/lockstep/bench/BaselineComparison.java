@@ -2,6 +2,7 @@ package dev.lockstep.bench;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.store.Jdk;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
@@ -10,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
@@ -19,13 +20,13 @@ import java.util.function.ToIntFunction;
  * fingerprints and values.
  *
  * <p>A metric has regressed if its mean is worse by more than the threshold and the change is consistent across seeds,
- * or if fewer seeds report it than before. A case with missing runs has also regressed.
+ * or if fewer seeds report it than before. A case with missing runs has also regressed. Only the metrics on which
+ * the baseline gates are reported.
  */
 public final class BaselineComparison implements SweepSink {
 
     private final Baseline baseline;
     private final double threshold;
-    private final Predicate<String> isCompared;
     private final ToIntFunction<Cell> caseIndex;
     private final List<Map<Long, BaselineRun>> runs = new ArrayList<>();
     private final Map<Integer, MetricRegistry> metrics = new TreeMap<>();
@@ -36,12 +37,11 @@ public final class BaselineComparison implements SweepSink {
      * @param threshold the tolerated relative regression of a metric, in [0, 1)
      */
     public BaselineComparison(Baseline baseline, double threshold) {
-        this(baseline, threshold, metric -> true, cell -> caseOf(baseline, cell));
+        this(baseline, threshold, cell -> caseOf(baseline, cell));
     }
 
-    /** Compares only some metrics, and skips the cells whose case index is negative. */
-    BaselineComparison(
-            Baseline baseline, double threshold, Predicate<String> isCompared, ToIntFunction<Cell> caseIndex) {
+    /** Skips the cells whose case index is negative. */
+    BaselineComparison(Baseline baseline, double threshold, ToIntFunction<Cell> caseIndex) {
         if (!(threshold >= 0 && threshold < 1)) {
             throw new InvalidInputException("threshold=" + threshold + " must be at least 0% and below 100%");
         }
@@ -49,7 +49,6 @@ public final class BaselineComparison implements SweepSink {
                 .ifPresent(jdk -> jdk.requireSameFeature("the baseline", "save a baseline on this one"));
         this.baseline = baseline;
         this.threshold = threshold;
-        this.isCompared = isCompared;
         this.caseIndex = caseIndex;
         baseline.cases().forEach(one -> runs.add(new TreeMap<>()));
     }
@@ -82,7 +81,13 @@ public final class BaselineComparison implements SweepSink {
 
     /** Compares each case of the baseline with the runs received so far. */
     public List<CaseComparison> cases() {
-        List<CaseComparison> cases = new ArrayList<>();
+        return gatedCases().stream().map(GatedCase::gated).toList();
+    }
+
+    /** Like {@link #cases}, together with the metrics that cannot fail a case. */
+    @Internal
+    public List<GatedCase> gatedCases() {
+        List<GatedCase> cases = new ArrayList<>();
         for (int index = 0; index < runs.size(); index++) {
             cases.add(compare(
                     baseline.cases().get(index),
@@ -92,7 +97,7 @@ public final class BaselineComparison implements SweepSink {
         return cases;
     }
 
-    private CaseComparison compare(BaselineCase before, Map<Long, BaselineRun> bySeed, MetricRegistry registry) {
+    private GatedCase compare(BaselineCase before, Map<Long, BaselineRun> bySeed, MetricRegistry registry) {
         List<MetricChanges.Pair> pairs = new ArrayList<>();
         int same = 0;
         int newlyFailed = 0;
@@ -104,18 +109,20 @@ public final class BaselineComparison implements SweepSink {
                 newlyFailed += then.held() && !now.held() ? 1 : 0;
             }
         }
-        MetricChanges compared = new MetricChanges(before, pairs, registry, threshold);
-        return new CaseComparison(
+        MetricChanges compared = new MetricChanges(before, pairs, registry, threshold, !baseline.precedesGates());
+        CaseComparison all = new CaseComparison(
                 before.name(),
                 pairs.size(),
                 same,
                 newlyFailed,
-                compared.changes().stream()
-                        .filter(change -> isCompared.test(change.difference().measure()))
-                        .toList(),
-                compared.notes().stream()
-                        .filter(note -> isCompared.test(note.measure()))
-                        .toList(),
+                compared.changes(),
+                compared.notes(),
                 before.runs().size() - pairs.size());
+        return new GatedCase(
+                before.gate(),
+                all.only(before::gatesOn),
+                all.only(metric -> !before.gatesOn(metric)),
+                compared.unchanged(Objects.requireNonNullElse(before.gate(), registry.headlines())),
+                registry);
     }
 }

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Records the runs of a sweep as a baseline. */
+/** Records the runs of a sweep as a baseline, which gates on the headline metrics. */
 public final class BaselineRecorder implements SweepSink {
 
     private final SweepPlan plan;
@@ -68,15 +68,18 @@ public final class BaselineRecorder implements SweepSink {
     private Baseline baseline(@Nullable Costs costs, Function<Cell, String> caseNames) {
         Set<String> threaded = protocolsThatDependOnJdk();
         List<BaselineCase> cases = new ArrayList<>();
-        plan.cells()
-                .forEach(cell -> cases.add(new BaselineCase(
-                        caseNames.apply(cell),
-                        StoredRevision.write(
-                                cell.scenario(),
-                                threaded.contains(cell.scenario().protocol())),
-                        runs.get(cell.index()),
-                        MetricRegistry.of(cell.scenario()).revisions(),
-                        written.get(cell.scenario().name()))));
+        for (Cell cell : plan.cells()) {
+            MetricRegistry metrics = MetricRegistry.of(cell.scenario());
+            BaselineCase one = new BaselineCase(
+                    caseNames.apply(cell),
+                    StoredRevision.write(
+                            cell.scenario(), threaded.contains(cell.scenario().protocol())),
+                    runs.get(cell.index()),
+                    metrics.revisions(),
+                    written.get(cell.scenario().name()),
+                    null);
+            cases.add(GateChoice.withDefault(one, metrics));
+        }
         return Baseline.of(plan.seeds(), cases, costs, !threaded.isEmpty());
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.bench;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The comparison of one case with its baseline.
@@ -40,5 +41,19 @@ public record CaseComparison(
                 || changes.stream().anyMatch(Change::isWorse)
                 || missingRuns > 0
                 || notes.stream().anyMatch(MetricNote::losesValues);
+    }
+
+    /** Returns the same with only the changes and notes of some metrics. */
+    CaseComparison only(Predicate<String> isKept) {
+        return new CaseComparison(
+                name,
+                seeds,
+                same,
+                newlyFailed,
+                changes.stream()
+                        .filter(change -> isKept.test(change.difference().measure()))
+                        .toList(),
+                notes.stream().filter(note -> isKept.test(note.measure())).toList(),
+                missingRuns);
     }
 }

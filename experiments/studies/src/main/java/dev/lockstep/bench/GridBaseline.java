@@ -51,7 +51,7 @@ public final class GridBaseline {
         return names(stored).stream().filter(name -> !cells.containsKey(name)).toList();
     }
 
-    /** Returns the fields in which the cells differ from their cases, including changed defaults. */
+    /** Returns the cells and cases that only one side has, and the fields in which the others differ, including changed defaults. */
     public SuiteChanges edits() {
         Map<String, List<FieldDifference>> edited = new LinkedHashMap<>();
         for (BaselineCase before : stored.cases()) {
@@ -61,18 +61,14 @@ public final class GridBaseline {
             }
         }
         edited.values().removeIf(List::isEmpty);
-        return new SuiteChanges(Map.of(), edited, List.of(), List.of(), List.of());
+        return new SuiteChanges(Map.of(), edited, added(), removed(), List.of());
     }
 
-    /** Returns a comparison of the shared cases in the given metrics, or in all if the list is empty. */
-    public BaselineComparison comparison(double tolerance, List<String> metrics) {
+    /** Returns a comparison of the shared cases. */
+    public BaselineComparison comparison(double tolerance) {
         Baseline shared = shared();
         List<String> cases = names(shared);
-        return new BaselineComparison(
-                shared,
-                tolerance,
-                metric -> metrics.isEmpty() || metrics.contains(metric),
-                cell -> cases.indexOf(caseName(plan, cell)));
+        return new BaselineComparison(shared, tolerance, cell -> cases.indexOf(caseName(plan, cell)));
     }
 
     private static List<String> names(Baseline baseline) {

@@ -6,10 +6,12 @@ import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceNoise;
 import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ResourceValues;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,16 +46,27 @@ final class MetricChanges {
     /** Scheduling alone can multiply a latency below this. */
     private static final double LATENCY_NOISE_MILLIS = 1;
 
+    /** The tolerance of a fraction is taken of at least this much, so that one more failed request is no regression. */
+    private static final double MIN_SHORTFALL = 0.02;
+
+    /** With fewer seeds, chance alone too often makes all of them worse. */
+    private static final int MIN_UNANIMOUS_SEEDS = 3;
+
     /** A baseline run and the current run with the same seed. */
     record Pair(BaselineRun before, BaselineRun now) {}
 
     private final BaselineCase baseline;
     private final List<Pair> pairs;
     private final double threshold;
+
+    /** False for an older baseline, which keeps the rules with which it was saved. */
+    private final boolean hasGates;
+
     private final List<Change> changes = new ArrayList<>();
     private final List<MetricNote> notes = new ArrayList<>();
 
-    MetricChanges(BaselineCase baseline, List<Pair> all, MetricRegistry metrics, double threshold) {
+    MetricChanges(BaselineCase baseline, List<Pair> all, MetricRegistry metrics, double threshold, boolean hasGates) {
+        this.hasGates = hasGates;
         this.baseline = baseline;
         this.pairs = all.stream()
                 .filter(pair -> pair.before().held() && pair.now().held())
@@ -66,10 +79,35 @@ final class MetricChanges {
         }
         metrics.withReported(reported).all().stream()
                 .filter(metric -> !WindowMetrics.isOfWholeRun(metric.name()))
-                .filter(metric -> !baseline.ranInRealTime()
-                        || REAL_SPEEDS.contains(metric.name())
-                        || ResourceNoise.of(metric.name(), Map.of(), Map.of()).isPresent())
+                .filter(metric -> compares(baseline, metric.name()))
                 .forEach(this::compare);
+    }
+
+    static boolean compares(BaselineCase one, String metric) {
+        return !one.ranInRealTime()
+                || REAL_SPEEDS.contains(metric)
+                || ResourceNoise.of(metric, Map.of(), Map.of()).isPresent();
+    }
+
+    /** Returns the means of those metrics that have the same value as in the baseline with every seed. */
+    Map<String, Number> unchanged(List<String> names) {
+        Map<String, Double> means = means(Pair::now);
+        Map<String, Number> same = new LinkedHashMap<>();
+        for (String name : names) {
+            Double mean = means.get(name);
+            if (mean != null
+                    && values(pair -> pair.before().figures().get(name))
+                            .equals(values(pair -> pair.now().figures().get(name)))) {
+                same.put(
+                        name,
+                        LowerBound.when(
+                                pairs.stream()
+                                        .anyMatch(
+                                                pair -> pair.now().lowerBounds().contains(name)),
+                                mean));
+            }
+        }
+        return same;
     }
 
     List<Change> changes() {
@@ -183,14 +221,16 @@ final class MetricChanges {
             note.accept(Kind.INTERFERENCE);
             return;
         }
-        Grader.Rating rating = Grader.rate(metric, difference.first(), difference.other(), threshold);
+        Grader.Rating rating =
+                Grader.rate(metric, difference.first(), difference.other(), tolerance(metric, difference.first()));
         boolean isSuspect =
                 (rating == Grader.Rating.WORSE || rating == Grader.Rating.UNRATED) && !isRounding(metric, difference);
         Double halfWidth = difference.difference().halfWidth();
         boolean isNoise = halfWidth != null
                 && Math.abs(difference.difference().mean()) <= halfWidth
                 && !isDrastic(first, other)
-                && !isDrastic(other, first);
+                && !isDrastic(other, first)
+                && !(isSelected(metric) && isWorseWithEverySeed(metric, first, other));
         if (baseline.ranInRealTime() && REAL_SPEEDS.contains(metric.name())) {
             isSuspect &=
                     Grader.rate(metric, difference.first(), difference.other(), SPEED_NOISE) == Grader.Rating.WORSE;
@@ -209,6 +249,28 @@ final class MetricChanges {
         } else if (rating == Grader.Rating.UNRATED) {
             note.accept(Kind.UNKNOWN_DIRECTION);
         }
+    }
+
+    /** Returns whether a metric is one of the few that a gate selects. No related metric backs these up, so their rules are stricter. */
+    private boolean isSelected(Metric metric) {
+        return hasGates && baseline.gate() != null && baseline.gatesOn(metric.name());
+    }
+
+    private boolean isWorseWithEverySeed(Metric metric, List<Double> before, List<Double> now) {
+        return before.size() >= MIN_UNANIMOUS_SEEDS
+                && IntStream.range(0, before.size())
+                        .allMatch(i -> Grader.rate(metric, before.get(i), now.get(i), tolerance(metric, before.get(i)))
+                                == Grader.Rating.WORSE);
+    }
+
+    /**
+     * Returns the tolerance relative to the baseline's value. For a fraction that should be 1, it applies to the shortfall: an
+     * availability that falls from 0.99 to 0.95 is only 4 % lower, but five times as many requests fail.
+     */
+    private double tolerance(Metric metric, double before) {
+        boolean isNearOne =
+                metric.unit() == Metric.Unit.FRACTION && metric.direction() == Metric.Direction.HIGHER && before > 0.5;
+        return isSelected(metric) && isNearOne ? threshold * Math.max(1 - before, MIN_SHORTFALL) / before : threshold;
     }
 
     /** Nearly equal latencies have a deviation of 0 in one bucket of the histogram, and a positive one across two. */

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param defaults the fields whose default changed, by case
  * @param edited the fields that an edit of the suite changed, by case. If the baseline lacks what the suite wrote, they include
  *     changed defaults
- * @param added the cases that only the suite has, which are not run
+ * @param added the cases that only the suite or experiment has
  * @param removed the cases that only the baseline has
  * @param withStoredDefaults the cases that run with the baseline's defaults, because it lacks what the suite wrote
  */

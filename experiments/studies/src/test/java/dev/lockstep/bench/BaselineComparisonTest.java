@@ -46,7 +46,7 @@ class BaselineComparisonTest {
         SweepExecution execution = execution(scenario, seeds);
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
         execution.run(recorder);
-        return recorder.baseline(null);
+        return GateChoice.ALL.applyTo(recorder.baseline(null));
     }
 
     /** Holds what the code does now, which is as if it had these costs, against a baseline. */

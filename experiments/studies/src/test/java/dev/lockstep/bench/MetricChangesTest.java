@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class MetricChangesTest {
     private static final MetricRegistry METRICS = MetricRegistry.of(Protocols.named("rumor"));
 
     private boolean isOldFormat;
+    private boolean isGated;
 
     @Test
     void aRumorThatNoLongerSpreadsIsWorseAndSoIsACaseThatWasNotRun() {
@@ -45,6 +47,39 @@ class MetricChangesTest {
                 .filteredOn(Change::isWorse)
                 .extracting(change -> change.difference().measure())
                 .contains("deliveryRatio");
+    }
+
+    @Test
+    void theToleranceOfAGatedFractionAppliesToItsShortfall() {
+        expect(compare("deliveryRatio", List.of(0.99), List.of(0.96)), false);
+        isGated = true;
+        expect(compare("deliveryRatio", List.of(0.99), List.of(0.96)), true);
+        expect(compare("deliveryRatio", List.of(1.0), List.of(0.998)), true);
+        expect(compare("deliveryRatio", List.of(1.0), List.of(0.9995)), false);
+        expect(compare("deliveryRatio", List.of(0.8), List.of(0.795)), false);
+    }
+
+    @Test
+    void aGatedMetricIsWorseIfEachOfThreeSeedsIs() {
+        List<Double> before = List.of(10.0, 10.0, 10.0);
+        expect(compare("tLastSeconds", before, List.of(11.0, 12.0, 18.0)), false, Kind.INCONCLUSIVE);
+        isGated = true;
+        expect(compare("tLastSeconds", before, List.of(11.0, 12.0, 18.0)), true);
+        expect(compare("tLastSeconds", before, List.of(10.1, 12.0, 18.0)), false, Kind.INCONCLUSIVE);
+        expect(compare("tLastSeconds", List.of(10.0, 10.0), List.of(11.0, 18.0)), false, Kind.INCONCLUSIVE);
+    }
+
+    @Test
+    void aCaseWithoutAHeadlineValueGatesOnAllMetrics() {
+        assertThat(defaultGate("deliveryRatio"))
+                .contains("deliveryRatio", "tLastSeconds")
+                .doesNotContain("availability");
+        assertThat(defaultGate("messages")).isNull();
+    }
+
+    private static @Nullable List<String> defaultGate(String reported) {
+        BaselineCase one = new BaselineCase("case", NullNode.instance, List.of(run("a", reported, 1)));
+        return GateChoice.withDefault(one, METRICS).gate();
     }
 
     @Test
@@ -163,7 +198,7 @@ class MetricChangesTest {
     private static CaseComparison compareReal(List<MetricChanges.Pair> pairs) {
         BaselineCase baseline =
                 new BaselineCase("case", NullNode.instance, List.of(pairs.get(0).before()), revisions());
-        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
     }
 
@@ -196,9 +231,9 @@ class MetricChangesTest {
     }
 
     private CaseComparison compare(List<MetricChanges.Pair> pairs) {
-        BaselineCase baseline =
-                new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : revisions());
-        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
+        BaselineCase baseline = new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : revisions())
+                .withGate(isGated ? List.of("deliveryRatio", "tLastSeconds") : null);
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05, true);
         return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
     }
 

@@ -1,0 +1,52 @@
+package dev.lockstep.report;
+
+import dev.lockstep.bench.Baseline;
+import dev.lockstep.bench.BaselineCase;
+import dev.lockstep.bench.BaselineRecorder;
+import dev.lockstep.node.Internal;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * The output of a sweep whose runs are also saved as a baseline, unless it is interrupted.
+ *
+ * @param place the file or name of the baseline
+ * @param save returns the baseline that it saved, or adds to the summary why it saved none
+ */
+@Internal
+public record BaselineSaveOutput(
+        SweepOutput shown,
+        BaselineRecorder recorder,
+        String place,
+        BiFunction<SweepResult, Summary, Optional<Baseline>> save)
+        implements SweepOutput {
+
+    @Override
+    public void completed(SweepRun run) {
+        shown.completed(run);
+        recorder.completed(run);
+    }
+
+    @Override
+    public String setUp(SweepPlan plan) {
+        return shown.setUp(plan);
+    }
+
+    @Override
+    public Outcome outcome(SweepResult result, double wallSeconds, RunLog log) {
+        Outcome outcome = shown.outcome(result, wallSeconds, log);
+        if (result.isComplete()) {
+            save.apply(result, outcome.summary())
+                    .ifPresent(saved -> outcome.summary()
+                            .answer(List.of(BaselineReport.gateLine(
+                                    saved.cases().stream().map(BaselineCase::gate))))
+                            .commands(List.of(Wrapping.labelled("baseline", place))));
+        }
+        return outcome;
+    }
+}

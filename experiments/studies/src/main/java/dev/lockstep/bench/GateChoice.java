@@ -1,0 +1,94 @@
+package dev.lockstep.bench;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.WindowMetrics;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The metrics that a user wants a baseline to gate on. Changes of the others are only listed.
+ *
+ * @param names the selected metrics; if empty, each case keeps its own gate, unless {@code isAll}
+ */
+@Internal
+public record GateChoice(List<String> names, boolean isAll) {
+
+    public static final GateChoice ALL = new GateChoice(List.of(), true);
+
+    /**
+     * Selects metrics by name or alias.
+     *
+     * @param source the option or method that named them, for error messages
+     * @throws InvalidInputException if one is unknown, or could never be worse
+     */
+    public static GateChoice of(String source, List<String> names, MetricRegistry known) {
+        List<Metric> selected =
+                names.stream().map(name -> known.require(source, name)).toList();
+        for (Metric metric : selected) {
+            if (!isCompared(metric)) {
+                throw new InvalidInputException(
+                        source + " " + metric.name()
+                                + " must be a metric that baselines compare: they skip wholeRun metrics, and those for which neither direction is better");
+            }
+        }
+        return new GateChoice(selected.stream().map(Metric::name).toList(), false);
+    }
+
+    private static boolean isCompared(Metric metric) {
+        return metric.direction() != Metric.Direction.NEITHER && !WindowMetrics.isOfWholeRun(metric.name());
+    }
+
+    /**
+     * Returns a new case with its default gate: the headline metrics, or all metrics if none of those has a value. A real case
+     * compares only a few metrics anyway.
+     */
+    static BaselineCase withDefault(BaselineCase one, MetricRegistry metrics) {
+        List<String> headlines = metrics.headlines().stream()
+                .filter(name -> isCompared(metrics.require(name)))
+                .filter(name ->
+                        one.hasValue(name) || MetricRegistry.common().find(name).isEmpty())
+                .toList();
+        boolean canFail = headlines.stream().anyMatch(one::hasValue);
+        return one.withGate(canFail && !one.ranInRealTime() ? headlines : null);
+    }
+
+    /** Returns the baseline with this choice as the gate of every case. */
+    public Baseline applyTo(Baseline baseline) {
+        return names.isEmpty() && !isAll
+                ? baseline
+                : baseline.withCases(baseline.cases().stream()
+                        .map(one -> one.withGate(isAll ? null : names))
+                        .toList());
+    }
+
+    /**
+     * Like {@link #applyTo}, for a new baseline.
+     *
+     * @throws InvalidInputException if a selected metric or a case could never fail
+     */
+    public Baseline forSaving(String source, Baseline baseline) {
+        withoutValues(baseline).ifPresent(missing -> {
+            throw new InvalidInputException(source + " must name metrics with values, but the runs have " + missing);
+        });
+        return applyTo(baseline);
+    }
+
+    /** Describes a selected metric or a case that could never fail. A metric may belong to only one of several protocols. */
+    public Optional<String> withoutValues(Baseline baseline) {
+        Stream<String> unmeasured = names.stream()
+                .filter(metric -> baseline.cases().stream().noneMatch(one -> isComparedIn(one, metric)))
+                .map(metric -> "no value of " + metric);
+        Stream<String> uncovered = baseline.cases().stream()
+                .filter(one -> !names.isEmpty() && names.stream().noneMatch(metric -> isComparedIn(one, metric)))
+                .map(one -> "none of them for " + one.name());
+        return Stream.concat(unmeasured, uncovered).findFirst();
+    }
+
+    private static boolean isComparedIn(BaselineCase one, String metric) {
+        return one.hasValue(metric) && MetricChanges.compares(one, metric);
+    }
+}
