@@ -23,17 +23,17 @@ class CommandLineTest {
     private Path folder;
 
     @Test
-    void aRunPrintsItsSeedFirst() {
+    void aRunPrintsItsSeedInItsFirstLine() {
         Output output = execute("run", "echo-test", "--seed", "7");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).startsWith("seed 7");
+        assertThat(output.out.lines().findFirst().orElseThrow()).endsWith(", seed 7");
         assertThat(output.out).contains("fingerprint").contains("all checks held");
         assertThat(output.err).isEmpty();
     }
 
     @Test
     void theSeedIsOneIfNoneIsGiven() {
-        assertThat(execute("run", "echo-test").out).startsWith("seed 1");
+        assertThat(execute("run", "echo-test").out).contains(", seed 1\n");
     }
 
     @Test
@@ -77,7 +77,7 @@ class CommandLineTest {
                 .containsExactly("capsule-echo-test-seed-1.json", "history.edn", "history.jsonl", "run.json");
         Path capsule = folder.resolve("capsule-echo-test-seed-1.json");
         List<String> lines = output.out.lines().toList();
-        assertThat(lines.subList(5, 7))
+        assertThat(lines.subList(4, 6))
                 .satisfiesExactly(
                         explain -> assertThat(explain).contains("explain " + capsule),
                         replay -> assertThat(replay).contains("replay " + capsule));

@@ -104,6 +104,7 @@ class TerminalOutputTest {
                         "--out",
                         directory.toString())
                 .lines()
+                .filter(line -> !line.startsWith("  faults=") && !line.endsWith("]}}]"))
                 .toList();
 
         assertThat(lines.get(1)).startsWith("A CHECK FAILED");
@@ -112,7 +113,7 @@ class TerminalOutputTest {
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("replay "))
                 .hasSize(1)
-                .isSubsetOf(lines.subList(0, 14));
+                .isSubsetOf(lines.subList(0, Math.min(14, lines.size())));
     }
 
     @Test

@@ -359,7 +359,14 @@ final class TerminalSession implements ExperimentSession {
         }
         if (json) {
             output.release();
-            outcome.findings().forEach(session.err()::println);
+            boolean isInJson = outcome.status() == Outcome.Status.UNDECIDED
+                    && shown != null
+                    && shown.checks().runs().equals(log.checks().runs());
+            if (isInJson || outcome.status() == Outcome.Status.PASSED) {
+                thresholds.print(session.err());
+            } else {
+                outcome.findings().forEach(session.err()::println);
+            }
         } else {
             output.print(outcome);
         }
