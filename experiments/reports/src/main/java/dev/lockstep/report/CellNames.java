@@ -53,7 +53,7 @@ final class CellNames {
     /** Returns a cell's values for the parameter columns. */
     static List<String> values(SweepPlan plan, Cell cell) {
         return plan.varying().stream()
-                .map(axis -> cell.parameters().getOrDefault(axis.path(), ""))
+                .map(axis -> Wrapping.oneLine(cell.parameters().getOrDefault(axis.path(), "")))
                 .toList();
     }
 }

@@ -183,7 +183,8 @@ public final class ComparisonReport {
     void explain(Summary summary, List<String> shown, MetricLabels labels) {
         List<String> lines = new ArrayList<>(significant.isEmpty() ? findings() : List.of());
         if (shown.stream().anyMatch(significant::containsColumn)) {
-            lines.add("in brackets: a significant difference from " + comparison.first() + ", paired by seed");
+            lines.add("in brackets: a significant difference from " + Wrapping.oneLine(comparison.first())
+                    + ", paired by seed");
         }
         List<String> others = measures().stream()
                 .filter(metric -> !shown.contains(metric) && significant.containsColumn(metric))
@@ -224,7 +225,7 @@ public final class ComparisonReport {
     /** Returns the legend for the table's columns. */
     List<String> legend() {
         return List.of(
-                "difference from " + comparison.first()
+                "difference from " + Wrapping.oneLine(comparison.first())
                         + ": mean ± 95 % confidence interval (Student's t), paired by seed, seeds "
                         + comparison.seeds() + ";",
                 "effect: in standard deviations of the differences; p: paired t-test, corrected for "
@@ -263,7 +264,7 @@ public final class ComparisonReport {
         return findings.isEmpty()
                 ? List.of("No " + tested + "difference of " + Numbers.digits(100 * smallest)
                         + " % or more is significant: either there is none, or detecting it requires more seeds.")
-                : findings;
+                : findings.stream().map(Wrapping::oneLine).toList();
     }
 
     /** Returns the report as the fields of a JSON object. */

@@ -82,7 +82,7 @@ public final class Summary {
 
     /** Adds a line that says what was run. A command prints it before the runs instead. */
     public Summary setUp(String line) {
-        setUp.add(line);
+        setUp.add(Wrapping.oneLine(line));
         return this;
     }
 
@@ -160,7 +160,10 @@ public final class Summary {
 
     /** Adds notes, the most important first. Each begins with its label, such as {@code note:}. */
     public Summary notes(List<String> lines) {
-        lines.stream().filter(line -> !notes.contains(line)).forEach(notes::add);
+        lines.stream()
+                .map(Wrapping::oneLine)
+                .filter(line -> !notes.contains(line))
+                .forEach(notes::add);
         return this;
     }
 

@@ -23,6 +23,11 @@ final class Wrapping {
         return Strings.padEnd(label + " ", LABEL_WIDTH, ' ') + text;
     }
 
+    /** Replaces line breaks and tabs, so that a user's name in a text cannot begin a line of its own. */
+    static String oneLine(String text) {
+        return text.replaceAll("\\R\\s*|\\t", " ");
+    }
+
     /** Breaks a line between words, or within one that fills a line. Later lines are indented past its label. */
     static List<String> of(String line) {
         Matcher label = LABEL.matcher(line);
@@ -32,7 +37,7 @@ final class Wrapping {
     /** Like {@link #of(String)}, with the indentation of the later lines. */
     static List<String> of(String line, int indent) {
         List<String> lines = new ArrayList<>();
-        String rest = line.replaceAll("\\R\\s*|\\t", " ").stripTrailing();
+        String rest = oneLine(line).stripTrailing();
         while (rest.length() > WIDTH) {
             int space = rest.lastIndexOf(' ', WIDTH);
             int end = space > LABEL_WIDTH ? space : WIDTH - (Character.isLowSurrogate(rest.charAt(WIDTH)) ? 1 : 0);
