@@ -8,7 +8,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.scenario.syntax.FieldAssignment;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -36,7 +35,8 @@ public final class AssignedSettings {
         }
         try {
             JsonNode written = LockstepMapper.yaml().readTree(value);
-            List<String> steps = Splitter.on('.').splitToList(FieldAssignment.dotted(path));
+            List<String> steps =
+                    Splitter.onPattern("[.\\[\\]]+").omitEmptyStrings().splitToList(path);
             int settings = steps.indexOf(Presets.SETTINGS);
             JsonNode kept =
                     settings < 0 ? ofOverrides(written) : ofPart(steps.subList(settings + 1, steps.size()), written);
