@@ -98,7 +98,10 @@ class CapacityResultTest {
         assertThatThrownBy(fast::estimate).hasMessageContaining("upper limit");
         assertThatThrownBy(() -> slow.curve(Metrics.THROUGHPUT)).hasMessageContaining("NO LOAD");
         assertThatThrownBy(result::assertPassed).hasMessageStartingWith("NO LOAD MEETS THE BOUNDS in 1 of 3 cells");
-        assertThat(page).content().contains("at least 160", "none with 2 of 2 seeds", "The charts omit 2 cells");
+        assertThat(page)
+                .content()
+                .contains("| above 160 |", "The charts omit 1 cell in which no load passes")
+                .containsPattern("\\| 10 \\| ([\\d.]+) \\(\\1 to [\\d.]+\\) \\|");
     }
 
     @Test

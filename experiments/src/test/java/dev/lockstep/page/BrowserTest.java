@@ -71,11 +71,7 @@ class BrowserTest {
         for (String word : command.split(" ")) {
             words.add(word.replace('_', ' '));
         }
-        words.addAll(List.of("--report", page.toString()));
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int exitCode = Lockstep.execute(words.toArray(new String[0]), stream, stream);
-        assertThat(exitCode).as(printed.toString(StandardCharsets.UTF_8)).isZero();
+        report(words, page);
         requireDrawn(page);
         String html = Files.readString(page);
         String text = html.substring(html.indexOf("<main>"), html.indexOf("</main>"))
@@ -108,6 +104,66 @@ class BrowserTest {
         assertThat(reader.evaluate("document.querySelector('.axis-note').textContent")
                         .asText())
                 .contains("towards zero");
+    }
+
+    @Test
+    void aNameKeepsItsColourAndASecondParameterIsADashPattern() throws IOException, InterruptedException {
+        Section charts = Section.of("Charts", lines("raft, f=1", "pbft, f=1", "pbft, f=2"), lines("pbft"));
+        Browser reader = open(written(new Page("Colours", "", List.of(charts))), 1280, false);
+
+        String styles = "[...document.querySelectorAll('.plot [clip-path] [stroke-width=\"1.8\"]')]"
+                + ".map(line => line.getAttribute('stroke') + (line.hasAttribute('stroke-dasharray') ? '-' : '')).join()";
+        assertThat(reader.evaluate(styles).asText()).isEqualTo("#0072B2,#D55E00,#D55E00-,#D55E00");
+    }
+
+    @Test
+    void aLogarithmicAxisIsLabelledOneTwoFive() throws IOException, InterruptedException {
+        Browser reader = open(written(new Page("Ticks", "", List.of(Section.of("Chart", lines("raft"))))), 1280, false);
+
+        String labels = "[...document.querySelectorAll('svg text')].map(text => Number(text.textContent))"
+                + ".filter(Boolean).sort((a, b) => a - b).join()";
+        assertThat(reader.evaluate(labels).asText()).isEqualTo("1,2,5,100,200,500");
+    }
+
+    @Test
+    void theTableOfAWideSweepIsWhollyVisible() throws InterruptedException {
+        Path page = folder.resolve("wide.html");
+        List<String> words = new ArrayList<>(List.of(("sweep " + SHORT + " --set name=short," + "long".repeat(20)
+                        + " --set options.electionTimeoutMax=2s,3s --seeds 1..2")
+                .split(" ")));
+        Stream.of(
+                        "throughput",
+                        "latency.p50",
+                        "latency.p90",
+                        "latency.p99",
+                        "latency.mean",
+                        "latency.max",
+                        "messages",
+                        "bytes",
+                        "messagesPerOperation",
+                        "bytesPerOperation",
+                        "cpuMicrosPerOperation",
+                        "fsyncsPerOperation",
+                        "availability")
+                .forEach(metric -> words.addAll(List.of("--measure", metric)));
+        report(words, page);
+
+        String hidden =
+                "[...document.querySelectorAll('#part-1 > .scroll')].map(box => box.scrollWidth - box.clientWidth)";
+        assertThat(open(page, 1280, false).evaluate(hidden))
+                .hasSizeGreaterThan(1)
+                .allMatch(pixels -> pixels.asInt() == 0);
+    }
+
+    private static Chart lines(String... names) {
+        List<Point> points = List.of(Point.of(1.5, 130), Point.of(4, 400));
+        return Chart.of(
+                "",
+                ChartAxis.logarithmic("", ""),
+                ChartAxis.logarithmic("", ""),
+                Stream.of(names)
+                        .map(name -> new Series(name, Form.LINE, points))
+                        .toList());
     }
 
     @Test
@@ -174,6 +230,15 @@ class BrowserTest {
         assertThat(reader.evaluate("document.documentElement.dataset.chartsDrawn")
                         .asInt())
                 .isEqualTo(9);
+    }
+
+    private static void report(List<String> command, Path page) {
+        String[] words = Stream.concat(command.stream(), Stream.of("--report", page.toString()))
+                .toArray(String[]::new);
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        int exitCode = Lockstep.execute(words, stream, stream);
+        assertThat(exitCode).as(printed.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     private static Path written(Page page) {

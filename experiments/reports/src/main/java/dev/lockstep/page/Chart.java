@@ -41,6 +41,18 @@ public record Chart(String title, ChartAxis x, ChartAxis y, List<Series> series,
         return new Chart(title, x, y, series, List.of());
     }
 
+    /** Returns the series, except those that only mark points of the others. */
+    List<Series> plotted() {
+        return series.stream().filter(one -> !one.form().isMark()).toList();
+    }
+
+    boolean hasMark(Series plotted, Point point, Form mark) {
+        return series.stream()
+                .anyMatch(one -> one.form() == mark
+                        && one.name().equals(plotted.name())
+                        && one.points().contains(point));
+    }
+
     private static void requireCategory(ChartAxis axis, double coordinate) {
         int count = axis.categories().size();
         if (axis.hasCategories() && !(coordinate >= 0 && coordinate < count && coordinate == Math.rint(coordinate))) {

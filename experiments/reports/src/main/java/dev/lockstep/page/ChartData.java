@@ -2,6 +2,7 @@ package dev.lockstep.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON form of a {@link Chart}, which the page's script reads. */
@@ -12,7 +13,9 @@ record ChartData(String title, AxisData x, AxisData y, List<SeriesData> series, 
                 chart.title(),
                 AxisData.of(chart.x()),
                 AxisData.of(chart.y()),
-                chart.series().stream().map(SeriesData::of).toList(),
+                chart.plotted().stream()
+                        .map(series -> SeriesData.of(series, chart))
+                        .toList(),
                 chart.bands());
     }
 
@@ -24,15 +27,30 @@ record ChartData(String title, AxisData x, AxisData y, List<SeriesData> series, 
         }
     }
 
-    /** A series whose points are {@code [x, y]} or {@code [x, y, low, high]}. A null y is a gap. */
-    record SeriesData(String name, Form form, Tone tone, List<List<@Nullable Double>> points) {
+    /** A series whose points are {@code [x, y]} or {@code [x, y, low, high]}. A null y is a gap. Marks are indexes of points. */
+    record SeriesData(
+            String name,
+            Form form,
+            Tone tone,
+            List<List<@Nullable Double>> points,
+            List<Integer> lowerBounds,
+            List<Integer> unreliable) {
 
-        static SeriesData of(Series series) {
+        static SeriesData of(Series series, Chart chart) {
             return new SeriesData(
                     series.name(),
                     series.form(),
                     series.tone(),
-                    series.points().stream().map(SeriesData::of).toList());
+                    series.points().stream().map(SeriesData::of).toList(),
+                    marked(series, chart, Form.LOWER_BOUNDS),
+                    marked(series, chart, Form.UNRELIABLE));
+        }
+
+        private static List<Integer> marked(Series series, Chart chart, Form mark) {
+            return IntStream.range(0, series.points().size())
+                    .filter(index -> chart.hasMark(series, series.points().get(index), mark))
+                    .boxed()
+                    .toList();
         }
 
         private static List<@Nullable Double> of(Point point) {

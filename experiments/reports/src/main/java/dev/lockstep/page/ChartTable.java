@@ -13,11 +13,13 @@ final class ChartTable {
     private static final int DIGITS = 4;
 
     private final Chart chart;
+    private final List<Series> plotted;
     private final ChartAxis coordinates;
     private final ChartAxis values;
 
     private ChartTable(Chart chart) {
         this.chart = chart;
+        this.plotted = chart.plotted();
         boolean isHorizontal = chart.y().hasCategories();
         this.coordinates = isHorizontal ? chart.y() : chart.x();
         this.values = isHorizontal ? chart.x() : chart.y();
@@ -50,9 +52,9 @@ final class ChartTable {
 
     private boolean haveSameCoordinates() {
         if (coordinates.hasCategories()) {
-            return chart.series().stream().allMatch(series -> areDistinct(coordinates(series)));
+            return plotted.stream().allMatch(series -> areDistinct(coordinates(series)));
         }
-        return chart.series().stream().map(this::coordinates).distinct().count() <= 1;
+        return plotted.stream().map(this::coordinates).distinct().count() <= 1;
     }
 
     private static boolean areDistinct(List<Double> coordinates) {
@@ -66,14 +68,14 @@ final class ChartTable {
     private Table wide() {
         List<Column> columns = new ArrayList<>();
         columns.add(coordinateColumn());
-        chart.series().forEach(series -> columns.add(Column.figures(series.name() + unit(values))));
+        plotted.forEach(series -> columns.add(Column.figures(series.name() + unit(values))));
         List<List<String>> rows = new ArrayList<>();
         if (coordinates.hasCategories()) {
             for (int category = 0; category < coordinates.categories().size(); category++) {
                 rows.add(rowOf(category));
             }
-        } else if (!chart.series().isEmpty()) {
-            for (int row = 0; row < chart.series().get(0).points().size(); row++) {
+        } else if (!plotted.isEmpty()) {
+            for (int row = 0; row < plotted.get(0).points().size(); row++) {
                 rows.add(rowAt(row));
             }
         }
@@ -83,10 +85,10 @@ final class ChartTable {
     private List<String> rowOf(int category) {
         List<String> row = new ArrayList<>();
         row.add(coordinates.categories().get(category));
-        for (Series series : chart.series()) {
+        for (Series series : plotted) {
             row.add(series.points().stream()
                     .filter(point -> coordinate(point) == category)
-                    .map(this::value)
+                    .map(point -> value(series, point))
                     .findFirst()
                     .orElse(""));
         }
@@ -95,17 +97,16 @@ final class ChartTable {
 
     private List<String> rowAt(int index) {
         List<String> row = new ArrayList<>();
-        row.add(NumberFormats.significant(
-                coordinate(chart.series().get(0).points().get(index)), COORDINATE_DIGITS));
-        chart.series().forEach(series -> row.add(value(series.points().get(index))));
+        row.add(NumberFormats.significant(coordinate(plotted.get(0).points().get(index)), COORDINATE_DIGITS));
+        plotted.forEach(series -> row.add(value(series, series.points().get(index))));
         return row;
     }
 
     private Table narrow() {
         List<List<String>> rows = new ArrayList<>();
-        for (Series series : chart.series()) {
+        for (Series series : plotted) {
             for (Point point : series.points()) {
-                rows.add(List.of(series.name(), coordinateText(point), value(point)));
+                rows.add(List.of(series.name(), coordinateText(point), value(series, point)));
             }
         }
         return Table.of(List.of(Column.text("series"), coordinateColumn(), Column.figures(values.title())), rows);
@@ -124,6 +125,12 @@ final class ChartTable {
 
     private double coordinate(Point point) {
         return chart.y().hasCategories() ? point.y() : point.x();
+    }
+
+    private String value(Series series, Point point) {
+        return (chart.hasMark(series, point, Form.LOWER_BOUNDS) ? "above " : "")
+                + value(point)
+                + (chart.hasMark(series, point, Form.UNRELIABLE) ? " (unreliable)" : "");
     }
 
     private String value(Point point) {

@@ -1,5 +1,7 @@
 package dev.lockstep.page;
 
+import dev.lockstep.node.Internal;
+
 /** The way in which a series is drawn. */
 public enum Form {
     /** A line through the points. */
@@ -13,7 +15,17 @@ public enum Form {
     /** Bars grouped with those of other series; one axis must be categorical. */
     BARS,
     /** Bars stacked on those of other series; one axis must be categorical. */
-    STACKED_BARS;
+    STACKED_BARS,
+    /** Not drawn itself: marks these points of the series with the same name as lower bounds. */
+    @Internal
+    LOWER_BOUNDS,
+    /** Not drawn itself: marks the intervals of these points of the series with the same name as unreliable. */
+    @Internal
+    UNRELIABLE;
+
+    boolean isMark() {
+        return this == LOWER_BOUNDS || this == UNRELIABLE;
+    }
 
     /** Returns whether this form draws bars, and so requires a categorical axis. */
     boolean isBars() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +30,9 @@ final class HtmlWriter {
 
     /** A page with at least this many sections gets a table of contents. */
     private static final int CONTENTS_FROM = 4;
+
+    /** A longer word may be broken anywhere, so that it does not push a table off the screen. */
+    private static final Pattern LONG_WORD = Pattern.compile("\\S{21}");
 
     private final Page page;
     private final StringBuilder html = new StringBuilder();
@@ -224,8 +228,11 @@ final class HtmlWriter {
                 .append(isTall ? " tall" : "")
                 .append("\" tabindex=\"0\">\n<table>\n<thead>\n<tr>");
         for (Column column : table.columns()) {
-            html.append("<th scope=\"col\"").append(column.isFigures() ? " class=\"figure\">" : ">");
-            html.append(escaped(column.header())).append("</th>");
+            html.append("<th scope=\"col\"").append(classes(column.header(), Tone.PLAIN, column));
+            String header = escaped(column.header());
+            // a long path breaks best after a dot
+            html.append(LONG_WORD.matcher(header).find() ? header.replaceAll("\\.(?=\\p{L})", ".<wbr>") : header);
+            html.append("</th>");
         }
         html.append("</tr>\n</thead>\n<tbody>\n");
         for (List<Cell> row : table.rows()) {
@@ -241,9 +248,17 @@ final class HtmlWriter {
     private void add(Cell cell, Column column, boolean isHeader) {
         String tag = isHeader ? "th" : "td";
         html.append('<').append(tag).append(isHeader ? " scope=\"row\"" : "");
-        String classes = (tone(cell.tone()) + (column.isFigures() ? " figure" : "")).strip();
-        html.append(classes.isEmpty() ? ">" : " class=\"" + classes + "\">");
+        html.append(classes(cell.text(), cell.tone(), column));
         html.append(escaped(cell.text())).append("</").append(tag).append('>');
+    }
+
+    /** Returns the end of a cell's opening tag. */
+    private static String classes(String text, Tone tone, Column column) {
+        String classes = (tone(tone)
+                        + (column.isFigures() ? " figure" : "")
+                        + (LONG_WORD.matcher(text).find() ? " long" : ""))
+                .strip();
+        return classes.isEmpty() ? ">" : " class=\"" + classes + "\">";
     }
 
     private static String tone(Tone tone) {

@@ -82,9 +82,11 @@ final class MarkdownWriter {
     /** Downsamples long series to evenly spaced points, including the first and the last. */
     private static Chart downsampled(Chart chart) {
         int maxPoints = Math.max(
-                MIN_POINTS_PER_SERIES, MAX_POINTS / Math.max(1, chart.series().size()));
+                MIN_POINTS_PER_SERIES, MAX_POINTS / Math.max(1, chart.plotted().size()));
         List<Series> series = chart.series().stream()
-                .map(one -> new Series(one.name(), one.form(), downsampled(one.points(), maxPoints), one.tone()))
+                .map(one -> one.form().isMark()
+                        ? one
+                        : new Series(one.name(), one.form(), downsampled(one.points(), maxPoints), one.tone()))
                 .toList();
         return new Chart(chart.title(), chart.x(), chart.y(), series, chart.bands());
     }
@@ -100,7 +102,7 @@ final class MarkdownWriter {
     }
 
     private static int points(Chart chart) {
-        return chart.series().stream().mapToInt(one -> one.points().size()).sum();
+        return chart.plotted().stream().mapToInt(one -> one.points().size()).sum();
     }
 
     private void add(Table table) {

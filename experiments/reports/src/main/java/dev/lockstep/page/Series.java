@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * A data series of a chart.
  *
- * @param name its label in the legend
+ * @param name its label in the legend. A name has one colour on a page. Lines whose names differ only after the first comma, as in
+ *     {@code raft, nodes=5}, share a colour and differ in their dash pattern
  * @param form how it is drawn
  * @param points its points, in drawing order
  * @param tone whether it represents something good or bad, which determines its colour

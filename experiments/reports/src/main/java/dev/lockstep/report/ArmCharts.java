@@ -7,9 +7,7 @@ import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
-import dev.lockstep.page.Point;
 import dev.lockstep.page.Prose;
-import dev.lockstep.page.Series;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
 import java.util.ArrayList;
@@ -31,9 +29,6 @@ final class ArmCharts {
 
     /** The number of colours in the palette. */
     private static final int MAX_LINES = 6;
-
-    /** A chart with more bars is unreadable. */
-    private static final int MAX_BARS = 40;
 
     private final ArmComparison comparison;
 
@@ -58,7 +53,11 @@ final class ArmCharts {
         List<Block> charts = new ArrayList<>();
         for (String measure : measures(comparison)) {
             List<Mean> means = means(measure);
-            if (over.isPresent()) {
+            Optional<Block> constant = SweepCharts.constant(
+                    labels.of(measure), means.stream().map(Mean::value).toList());
+            if (constant.isPresent()) {
+                charts.add(constant.get());
+            } else if (over.isPresent()) {
                 charts.addAll(lines(labels.of(measure), means, over.get()));
             } else {
                 charts.add(bars(measure, means));
@@ -72,36 +71,17 @@ final class ArmCharts {
         if (comparison.differences().isEmpty()) {
             return List.of();
         }
-        ChartMarks marks = new ChartMarks();
-        for (String measure : measures(comparison)) {
-            means(measure).forEach(mean -> marks.add(labels.title(measure), mean.name(), mean.value()));
-        }
-        List<Block> notes = new ArrayList<>(marks.notes());
-        notes.add(
+        return List.of(
                 new Prose(
                         "Error bars are 95 % confidence intervals of the means. A paired difference can be significant although they overlap."));
-        return notes;
     }
 
     private Block bars(String measure, List<Mean> means) {
-        if (means.size() > MAX_BARS) {
-            return new Prose("No chart of " + labels.title(measure) + ": it would have " + means.size()
-                    + " bars. See the table.");
-        }
-        List<Point> points = new ArrayList<>();
-        for (Mean mean : means) {
-            Estimate value = mean.value();
-            points.add(new Point(value.mean(), points.size(), value.low(), value.high()));
-        }
-        return Chart.of(
-                labels.title(measure),
-                labels.axis(measure),
-                ChartAxis.categories(
-                        "",
-                        means.stream()
-                                .map(mean -> ChartMarks.label(mean.name(), mean.value()))
-                                .toList()),
-                List.of(new Series(labels.of(measure).text(), Form.BARS, points)));
+        Map<String, Estimate> byName = new LinkedHashMap<>();
+        means.forEach(mean -> byName.put(mean.name(), mean.value()));
+        return SweepCharts.bars(labels.of(measure), byName)
+                .orElse(new Prose("No chart of " + labels.title(measure) + ": it would have " + means.size()
+                        + " bars. See the table."));
     }
 
     private static List<Chart> lines(MetricLabel measure, List<Mean> means, NumericAxis axis) {
@@ -114,7 +94,11 @@ final class ArmCharts {
             byOthers.computeIfAbsent(others, name -> new AxisLines(measure, axis))
                     .add(mean.arm(), value, mean.value());
         }
-        if (all.count() <= MAX_LINES) {
+        if (means.stream()
+                        .map(mean -> List.of(mean.arm(), mean.others(axis.path())))
+                        .distinct()
+                        .count()
+                <= MAX_LINES) {
             return List.of(all.chart(""));
         }
         List<Chart> charts = new ArrayList<>();
@@ -191,17 +175,16 @@ final class ArmCharts {
         List<Block> blocks = new ArrayList<>();
         if (!relative.isEmpty()) {
             List<String> rows = relative.stream().map(label).distinct().toList();
-            Map<String, List<Point>> points = new LinkedHashMap<>();
+            MeanSeries points = MeanSeries.horizontal(Form.POINTS);
             for (Difference difference : relative) {
-                points.computeIfAbsent(
-                                series.apply(difference)
-                                        + difference.difference().intervalMark(),
-                                name -> new ArrayList<>())
-                        .add(point(difference, rows.indexOf(label.apply(difference))));
+                points.add(
+                        series.apply(difference),
+                        rows.indexOf(label.apply(difference)),
+                        difference.difference(),
+                        PERCENT / Math.abs(difference.first()));
             }
-            List<Series> all = new ArrayList<>();
-            points.forEach((name, ofName) -> all.add(new Series(name, Form.POINTS, ofName)));
-            blocks.add(Chart.of(title, ChartAxis.linear("difference", "%"), ChartAxis.categories("", rows), all));
+            blocks.add(Chart.of(
+                    title, ChartAxis.linear("difference", "%"), ChartAxis.categories("", rows), points.series()));
         }
         Map<String, Set<String>> omitted = new LinkedHashMap<>();
         for (Difference difference : differences) {
@@ -214,16 +197,5 @@ final class ArmCharts {
         omitted.forEach((reason, names) -> blocks.add(
                 new Prose(title + ". Not charted, because " + reason + ": " + String.join(", ", names) + ".")));
         return blocks;
-    }
-
-    private static Point point(Difference difference, int row) {
-        double base = Math.abs(difference.first()) / PERCENT;
-        Double low = difference.difference().low();
-        Double high = difference.difference().high();
-        return new Point(
-                difference.difference().mean() / base,
-                row,
-                low == null ? null : (Double) (low / base),
-                high == null ? null : (Double) (high / base));
     }
 }

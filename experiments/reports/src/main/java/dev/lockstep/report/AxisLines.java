@@ -4,16 +4,9 @@ import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
-import dev.lockstep.page.Point;
-import dev.lockstep.page.Series;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.NumericAxis;
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Builds a line chart of one metric over a numeric axis. */
 final class AxisLines {
@@ -23,9 +16,7 @@ final class AxisLines {
 
     private final MetricLabel measure;
     private final NumericAxis axis;
-    /** The points by line name, then by x coordinate. */
-    private final Map<String, Map<Double, Point>> lines = new LinkedHashMap<>();
-
+    private final MeanSeries lines = MeanSeries.vertical(Form.BAND);
     private final DoubleSummaryStatistics means = new DoubleSummaryStatistics();
 
     AxisLines(MetricLabel measure, NumericAxis axis) {
@@ -35,13 +26,8 @@ final class AxisLines {
 
     /** Adds a point at an axis value, with its confidence interval if it has one. */
     void add(String line, String value, Estimate estimate) {
-        double x = axis.number(value);
-        add(line, new Point(x, estimate.mean(), estimate.low(), estimate.high()));
-    }
-
-    /** Returns the number of lines. */
-    int count() {
-        return lines.size();
+        lines.add(line.isEmpty() ? measure.text() : line, axis.number(value), estimate);
+        means.accept(estimate.mean());
     }
 
     /**
@@ -55,9 +41,6 @@ final class AxisLines {
 
     /** Returns the chart with the given title. */
     Chart titled(String title) {
-        List<Series> series = new ArrayList<>();
-        lines.forEach((name, points) -> series.add(
-                new Series(name.isEmpty() ? measure.text() : name, Form.BAND, List.copyOf(points.values()))));
         boolean isWide = means.getMin() > 0 && means.getMax() > LOG_SCALE_RATIO * means.getMin();
         ChartAxis x = axis.isLogarithmic()
                 ? ChartAxis.logarithmic(axis.path(), axis.unit())
@@ -65,11 +48,6 @@ final class AxisLines {
         ChartAxis y = isWide
                 ? ChartAxis.logarithmic(measure.text(), measure.unit())
                 : ChartAxis.linear(measure.text(), measure.unit());
-        return Chart.of(title, x.withTicks(axis.numbers().values()), y, series);
-    }
-
-    private void add(String line, Point point) {
-        lines.computeIfAbsent(line, name -> new TreeMap<>()).put(point.x(), point);
-        means.accept(point.y());
+        return Chart.of(title, x.withTicks(axis.numbers().values()), y, lines.series());
     }
 }

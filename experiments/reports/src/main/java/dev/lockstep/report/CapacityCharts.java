@@ -7,11 +7,10 @@ import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.saturation.CellCapacity;
-import dev.lockstep.saturation.LoadPoint;
+import dev.lockstep.saturation.Saturation;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.sweep.NumericAxis;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
@@ -20,9 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalDouble;
 
-/** Charts of the capacities in a grid. A cell without a capacity has no point, because a bound would look like a value. */
+/** Charts of the capacities in a grid. */
 final class CapacityCharts {
 
     private static final String CAPACITY = "capacity (op/s)";
@@ -34,7 +33,7 @@ final class CapacityCharts {
 
     CapacityCharts(SweepPlan plan, List<CellCapacity> cells) {
         this.plan = plan;
-        this.found = cells.stream().filter(cell -> cell.rate() != null).toList();
+        this.found = cells.stream().filter(CellCapacity::sustainsLoad).toList();
     }
 
     /** Returns the capacity by parameter, drawn like a metric of a sweep. */
@@ -43,70 +42,56 @@ final class CapacityCharts {
             return List.of();
         }
         List<CellResult> cells = found.stream()
-                .map(cell -> new CellResult(
-                        cell.cell(), plan.seeds().count(), 0, Map.of(CAPACITY, Objects.requireNonNull(cell.rate()))))
+                .map(cell -> new CellResult(cell.cell(), plan.seeds().count(), 0, Map.of(CAPACITY, range(cell))))
                 .toList();
         SweepResult sweep = new SweepResult(plan, plan.runs(), cells, 0, List.of(), "", 0);
-        Block chart = new SweepCharts(sweep, new MetricLabels(sweep.metrics())).chart(CAPACITY, cells);
         int omitted = plan.cells().size() - found.size();
-        return omitted == 0
-                ? List.of(chart)
-                : List.of(
-                        chart,
-                        new Prose("The charts omit " + ReportNumbers.counted(omitted, "cell")
-                                + " whose capacity was not found. See the table."));
+        return List.of(
+                new SweepCharts(sweep, new MetricLabels(sweep.metrics())).chart(CAPACITY, cells),
+                new Prose("Each value is the load that passes, and its interval ends at the load that fails."
+                        + (omitted == 0
+                                ? ""
+                                : " The charts omit " + ReportNumbers.counted(omitted, "cell")
+                                        + " in which no load passes or a check failed.")));
     }
 
-    /** Returns latency against load, with a line for each value of one parameter and a panel for each combination of the others. */
+    /** Returns the passing rate, with an interval from there to the failing rate. Without that, it is a lower bound. */
+    private static Estimate range(CellCapacity cell) {
+        Saturation search = Objects.requireNonNull(cell.saturation());
+        double passing = search.sustainedRate().orElseThrow();
+        OptionalDouble failing = search.failingRate();
+        return new Estimate(search.seeds().size(), passing, null, failing.orElse(passing) - passing, passing, null)
+                .marked(failing.isEmpty() ? Estimate.Bound.LOWER : null, null);
+    }
+
+    /** Returns latency against load, with a line for each cell. Too many lines are split into panels. */
     List<Block> latency() {
         List<Axis> axes = plan.varying();
-        Optional<String> numeric = NumericAxis.among(axes).map(NumericAxis::path);
-        List<Axis> ofLines = axes.stream()
-                .filter(axis -> !CellNames.isGrid(plan)
-                        || numeric.map(axis.path()::equals).orElse(true))
-                .toList();
+        List<Axis> ofLines = CellNames.isGrid(plan) ? SweepCharts.ofLines(axes) : axes;
         List<Axis> ofPanels =
                 axes.stream().filter(axis -> !ofLines.contains(axis)).toList();
-        Map<String, List<Series>> panels = new LinkedHashMap<>();
+        Map<String, List<List<Series>>> panels = new LinkedHashMap<>();
         for (CellCapacity cell : found) {
-            SaturationReport report = new SaturationReport(Objects.requireNonNull(cell.saturation()));
-            panels.computeIfAbsent(CellNames.text(cell.cell(), ofPanels), name -> new ArrayList<>())
-                    .add(report.series(CellNames.text(cell.cell(), ofLines), RunFigures.STEADY_P99, 1));
+            if (!cell.curve().isEmpty()) {
+                SaturationReport report = new SaturationReport(Objects.requireNonNull(cell.saturation()));
+                panels.computeIfAbsent(CellNames.text(cell.cell(), ofPanels), name -> new ArrayList<>())
+                        .add(report.series(CellNames.inChart(cell.cell(), ofLines), RunFigures.STEADY_P99, 1));
+            }
         }
         List<Chart> charts = new ArrayList<>();
         panels.forEach(
                 (name, lines) -> Lists.partition(lines, MAX_LINES).forEach(part -> charts.add(panel(name, part))));
-        if (charts.size() > MAX_PANELS) {
-            return List.of(
-                    new Prose("No chart of latency: it would have " + charts.size() + " panels. See the load curves."));
-        }
-        List<Block> blocks = new ArrayList<>(Report.inGrid(charts));
-        blocks.addAll(latencyMarks());
-        return blocks;
+        return charts.size() > MAX_PANELS
+                ? List.of(new Prose(
+                        "No chart of latency: it would have " + charts.size() + " panels. See the load curves."))
+                : Report.inGrid(charts);
     }
 
-    private static Chart panel(String name, List<Series> lines) {
+    private static Chart panel(String name, List<List<Series>> lines) {
         return Chart.of(
                 "p99 latency by load" + (name.isEmpty() ? "" : ", " + name),
                 ChartAxis.logarithmic("offered load", "operations/s"),
                 ChartAxis.logarithmic("steady p99 latency", "ms"),
-                lines);
-    }
-
-    private List<Block> latencyMarks() {
-        ChartMarks marks = new ChartMarks();
-        for (CellCapacity cell : found) {
-            for (LoadPoint point : cell.curve()) {
-                Estimate latency = point.measures().get(RunFigures.STEADY_P99);
-                if (latency != null) {
-                    marks.add(
-                            "p99 latency",
-                            CellNames.text(cell.cell(), plan.varying()) + " at " + SaturationReport.rate(point.rate())
-                                    + " op/s",
-                            latency);
-                }
-            }
-        }
-        return marks.notes();
+                lines.stream().flatMap(List::stream).toList());
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Design;
 import dev.lockstep.sweep.NumericAxis;
 import dev.lockstep.sweep.SweepPlan;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,19 @@ final class CellNames {
         return axes.stream()
                 .map(axis -> axis.path() + "=" + cell.parameters().get(axis.path()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Like {@link #text}, for a chart. The name begins with the protocol, which thereby selects the colour. */
+    static String inChart(Cell cell, List<Axis> axes) {
+        return axes.stream()
+                .sorted(Comparator.comparing(axis -> !isProtocol(axis)))
+                .map(axis -> (isProtocol(axis) ? "" : axis.path() + "=")
+                        + cell.parameters().get(axis.path()))
+                .collect(Collectors.joining(", "));
+    }
+
+    static boolean isProtocol(Axis axis) {
+        return axis.path().equals("protocol");
     }
 
     /** Returns a cell's values for the parameter columns. */

@@ -38,21 +38,35 @@ final class NarrowTable {
 
     /** Returns the lines of a table whose first {@code keys} columns name its rows. */
     static List<String> lines(Table table, int keys, int maxWidth) {
-        return new NarrowTable(table, keys, maxWidth).lines();
+        List<String> lines = new ArrayList<>();
+        for (NarrowTable part : new NarrowTable(table, keys, maxWidth).parts()) {
+            lines.add("");
+            lines.addAll(part.lines());
+        }
+        return lines.subList(1, lines.size());
     }
 
-    private List<String> lines() {
+    /** Like {@link #lines(Table, int, int)}, for a page, whose browser wraps the headers and the text. */
+    static List<Table> tables(Table table, int keys, int maxWidth) {
+        return new NarrowTable(table, keys, maxWidth)
+                .parts().stream().map(part -> part.table).toList();
+    }
+
+    private List<NarrowTable> parts() {
         narrowTo(column -> Math.max(longestCell(column), longestWord(column)));
         narrowTo(column -> table.columns().get(column).isFigures()
                 ? widths[column]
                 : Math.max(longestWord(column), MIN_TEXT_WIDTH));
-        if (!fits() && widths.length > keys + 1) {
-            int middle = (keys + widths.length) / 2;
-            List<String> lines = new ArrayList<>(lines(table.only(column -> column < middle), keys, maxWidth));
-            lines.add("");
-            lines.addAll(lines(table.only(column -> column < keys || column >= middle), keys, maxWidth));
-            return lines;
+        if (fits() || widths.length <= keys + 1) {
+            return List.of(this);
         }
+        int middle = (keys + widths.length) / 2;
+        return Stream.of(table.only(column -> column < middle), table.only(column -> column < keys || column >= middle))
+                .flatMap(half -> new NarrowTable(half, keys, maxWidth).parts().stream())
+                .toList();
+    }
+
+    private List<String> lines() {
         narrowTo(column -> 1);
         Map<Integer, Integer> padded = new TreeMap<>();
         columns().forEach(column -> padded.put(column, widths[column] + PADDING));

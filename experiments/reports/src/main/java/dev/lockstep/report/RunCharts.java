@@ -170,7 +170,7 @@ final class RunCharts {
     static Chart percentiles(Map<String, LatencyHistogram> histograms, Map<String, LatencySummary> summaries) {
         List<Series> series = new ArrayList<>();
         histograms.forEach((name, histogram) -> series.add(new Series(name, Form.LINE, curve(histogram))));
-        summaries.forEach((name, summary) -> series.add(new Series(name, Form.LINE, curve(summary))));
+        summaries.forEach((name, summary) -> series.add(new Series(name, Form.POINTS, curve(summary))));
         return Chart.of(
                 "Latency by percentile",
                 ChartAxis.percentiles("percentile"),

@@ -313,10 +313,10 @@ public final class SaturationReport {
                 "Throughput",
                 OFFERED,
                 ChartAxis.linear("completed", "operations/s"),
-                List.of(
+                concat(
                         series("completed", RunFigures.OPERATIONS_PER_SECOND, 1),
                         series("sustained (80 %)", RunFigures.OPERATIONS_PER_SECOND_HELD, 1),
-                        new Series("offered load", Form.LINE, offered)),
+                        List.of(new Series("offered load", Form.LINE, offered))),
                 marks());
     }
 
@@ -325,7 +325,7 @@ public final class SaturationReport {
                 "Latency after the warm-up",
                 OFFERED,
                 ChartAxis.logarithmic("latency", "ms"),
-                List.of(series("p50", RunFigures.STEADY_P50, 1), series("p99", RunFigures.STEADY_P99, 1)),
+                concat(series("p50", RunFigures.STEADY_P50, 1), series("p99", RunFigures.STEADY_P99, 1)),
                 marks());
     }
 
@@ -334,28 +334,32 @@ public final class SaturationReport {
                 "Utilization of the busiest " + unit(),
                 OFFERED,
                 ChartAxis.linear("utilization", "%"),
-                List.of(
+                concat(
                         series("CPU", RunFigures.CPU_MAX, PERCENT),
                         series("NIC", RunFigures.CARD_MAX, PERCENT),
                         series("disk", RunFigures.DISK_MAX, PERCENT)),
                 marks());
     }
 
-    Series series(String name, String measure, double factor) {
-        List<Point> points = new ArrayList<>();
+    /** Returns the line of a metric, and its marks. */
+    List<Series> series(String name, String measure, double factor) {
+        MeanSeries line = MeanSeries.vertical(Form.LINE);
         for (LoadPoint load : result.curve()) {
             Estimate estimate = load.measures().get(measure);
             if (estimate != null) {
-                Double low = estimate.low();
-                Double high = estimate.high();
-                points.add(new Point(
-                        load.rate(),
-                        factor * estimate.mean(),
-                        low == null ? null : (Double) (factor * low),
-                        high == null ? null : (Double) (factor * high)));
+                line.add(name, load.rate(), estimate, factor);
             }
         }
-        return new Series(name, Form.LINE, points);
+        return line.series();
+    }
+
+    @SafeVarargs
+    private static List<Series> concat(List<Series>... lines) {
+        List<Series> all = new ArrayList<>();
+        for (List<Series> line : lines) {
+            all.addAll(line);
+        }
+        return all;
     }
 
     private List<Band> marks() {

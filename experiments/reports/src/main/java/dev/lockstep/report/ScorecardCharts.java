@@ -1,9 +1,12 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.Maps;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Disruption;
@@ -12,8 +15,10 @@ import dev.lockstep.scorecard.ProtocolScores.CurvePoint;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.scorecard.ScorecardResult;
 import dev.lockstep.sweep.Estimate;
-import java.util.DoubleSummaryStatistics;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,86 +33,73 @@ final class ScorecardCharts {
         this.result = result;
     }
 
-    List<Chart> latencyAgainstLoad(String percentile, Function<CurvePoint, Estimate> latency) {
-        return chart(
+    List<Block> latencyAgainstLoad(String percentile, Function<CurvePoint, Estimate> latency) {
+        return lines(
                 percentile + " latency against load",
-                ChartAxis.logarithmic("throughput", "op/s").withTicks(roundRates()),
+                ChartAxis.logarithmic("throughput", "op/s"),
                 ChartAxis.logarithmic(percentile + " latency", "ms"),
-                Form.LINE,
                 column -> column.curve().stream()
                         .map(at -> Point.of(
                                 at.perSecond().mean(), latency.apply(at).mean())));
     }
 
-    /** Returns the values of the series 1, 2, 5, 10 and so on that lie within the range of the curves. */
-    private List<Double> roundRates() {
-        DoubleSummaryStatistics rates = result.columns().stream()
-                .flatMap(column -> column.curve().stream())
-                .mapToDouble(at -> at.perSecond().mean())
-                .summaryStatistics();
-        return Stream.iterate(1.0, decade -> decade <= rates.getMax(), decade -> 10 * decade)
-                .flatMap(decade -> Stream.of(decade, 2 * decade, 5 * decade))
-                .filter(rate -> rate >= rates.getMin() && rate <= rates.getMax())
-                .toList();
+    List<Block> scaling(Criterion criterion) {
+        Map<Integer, Criterion> rows = Maps.toMap(result.plan().sizes(), criterion::at);
+        ChartAxis nodes = ChartAxis.linear("nodes", "").withTicks(rows.keySet());
+        return scores(criterion.label() + " by cluster size", nodes, criterion, Form.BAND, rows);
     }
 
-    List<Chart> scaling(Criterion criterion) {
-        List<Integer> sizes = result.plan().sizes();
-        return chart(
-                criterion.label() + " by cluster size",
-                ChartAxis.linear("nodes", "").withTicks(sizes),
-                ChartAxis.linear(criterion.label(), criterion.unit()),
-                Form.BAND,
-                column -> sizes.stream().flatMap(nodes -> point(nodes, column.score(criterion.at(nodes)))));
-    }
-
-    List<Chart> underFaults(Criterion criterion, String title) {
+    List<Block> underFaults(Criterion criterion, String title) {
         List<Disruption> faults = List.of(Disruption.values());
-        return chart(
-                title,
-                ChartAxis.categories("", faults.stream().map(Disruption::label).toList()),
-                ChartAxis.linear(criterion.label(), criterion.unit()),
-                Form.BARS,
-                column ->
-                        faults.stream().flatMap(fault -> point(fault.ordinal(), column.score(criterion.under(fault)))));
+        Map<Integer, Criterion> rows = new LinkedHashMap<>();
+        faults.forEach(fault -> rows.put(rows.size(), criterion.under(fault)));
+        ChartAxis names =
+                ChartAxis.categories("", faults.stream().map(Disruption::label).toList());
+        return scores(title, names, criterion, Form.BARS, rows);
     }
 
-    List<Chart> staleness() {
-        return chart(
+    List<Block> staleness() {
+        return lines(
                 "distribution of staleness among stale reads",
                 ChartAxis.percentiles("percentile"),
                 ChartAxis.linear("staleness", "ms"),
-                Form.LINE,
                 column -> PERCENTILES.stream()
                         .filter(percent -> column.staleness().count() > 0)
                         .map(percent -> Point.of(percent, column.staleness().percentileMillis(percent))));
     }
 
-    /**
-     * Returns a chart unless no protocol has a point. A protocol without points keeps its series, so that colours match
-     * across charts.
-     */
-    private List<Chart> chart(
-            String title, ChartAxis x, ChartAxis y, Form form, Function<ProtocolScores, Stream<Point>> points) {
+    private List<Block> lines(String title, ChartAxis x, ChartAxis y, Function<ProtocolScores, Stream<Point>> points) {
         List<Series> series = result.columns().stream()
-                .map(column ->
-                        new Series(column.name(), form, points.apply(column).toList()))
+                .map(column -> new Series(
+                        column.name(), Form.LINE, points.apply(column).toList()))
+                .filter(line -> !line.points().isEmpty())
                 .toList();
-        boolean isEmpty = series.stream().allMatch(one -> one.points().isEmpty());
-        return isEmpty ? List.of() : List.of(Chart.of(title, x, y, series));
+        return series.isEmpty() ? List.of() : List.of(Chart.of(title, x, y, series));
     }
 
-    private static Stream<Point> point(double x, Score score) {
-        Estimate estimate = score.estimate();
-        if (estimate == null) {
-            return Stream.empty();
+    /** Plots rows by their x coordinate, and names the scores that lack a seed, whose gaps would look like 0. */
+    private List<Block> scores(String title, ChartAxis x, Criterion of, Form form, Map<Integer, Criterion> rows) {
+        MeanSeries means = MeanSeries.vertical(form);
+        List<String> omitted = new ArrayList<>();
+        for (ProtocolScores column : result.columns()) {
+            rows.forEach((place, row) -> {
+                Score score = column.score(row);
+                Estimate estimate = score.estimate();
+                if (estimate == null || !score.isComplete()) {
+                    omitted.add(column.name() + ", " + row.label() + " (" + score.whyAbsent() + ")");
+                } else {
+                    Estimate shown = score.isLowerBound() ? estimate.marked(Estimate.Bound.LOWER, null) : estimate;
+                    means.add(column.name(), place, shown, ScoreText.scale(of));
+                }
+            });
         }
-        double scale = ScoreText.scale(score.criterion());
-        Double low = estimate.low();
-        Double high = estimate.high();
-        return Stream.of(
-                low == null || high == null
-                        ? Point.of(x, scale * estimate.mean())
-                        : new Point(x, scale * estimate.mean(), scale * low, scale * high));
+        List<Block> blocks = new ArrayList<>();
+        if (!means.series().isEmpty()) {
+            blocks.add(Chart.of(title, x, ChartAxis.linear(of.label(), of.unit()), means.series()));
+        }
+        if (!omitted.isEmpty()) {
+            blocks.add(new Prose("Not charted: " + String.join("; ", omitted) + "."));
+        }
+        return blocks;
     }
 }

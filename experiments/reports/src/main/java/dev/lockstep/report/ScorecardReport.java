@@ -3,7 +3,6 @@ package dev.lockstep.report;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
-import dev.lockstep.page.Chart;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
@@ -152,8 +151,8 @@ public final class ScorecardReport {
         }
     }
 
-    private static List<Block> grid(List<Chart> left, List<Chart> right) {
-        return Report.inGrid(Stream.<Block>concat(left.stream(), right.stream()).toList());
+    private static List<Block> grid(List<Block> left, List<Block> right) {
+        return Report.inGrid(Stream.concat(left.stream(), right.stream()).toList());
     }
 
     private List<String> notes() {

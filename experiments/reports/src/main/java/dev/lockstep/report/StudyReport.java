@@ -4,8 +4,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.HeatMap;
-import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.ParallelPlot;
 import dev.lockstep.page.Prose;
@@ -69,18 +67,10 @@ public final class StudyReport {
                 checks.addAll(section.blocks());
             } else if (i < mainSections && !section.heading().equals(Report.REPRODUCTION)) {
                 section.blocks().stream()
-                        .filter(block -> !(block instanceof Verdict) && !isSecondView(block))
+                        .filter(block -> !(block instanceof Verdict) && !(block instanceof ParallelPlot))
                         .forEach(blocks::add);
             }
         }
         return blocks;
-    }
-
-    /** Heat maps and parallel coordinates repeat the values of other charts. */
-    private static boolean isSecondView(Block block) {
-        return block instanceof HeatMap
-                || block instanceof ParallelPlot
-                || (block instanceof Multiples multiples
-                        && multiples.panels().stream().allMatch(StudyReport::isSecondView));
     }
 }

@@ -52,6 +52,9 @@ public final class Summary {
     /** An answer with more lines does not fit a screen anyway, so it displaces no note. */
     private static final int MAX_ANSWER_LINES = 20;
 
+    /** The characters of a table that fit a browser window of 1,280 pixels. */
+    private static final int PAGE_WIDTH = 130;
+
     private static final int MAX_ITEMS = 3;
     private static final List<Tone> WORST_FIRST = List.of(Tone.BAD, Tone.WARNING, Tone.PLAIN, Tone.GOOD);
 
@@ -281,7 +284,12 @@ public final class Summary {
         if (!commands.isEmpty()) {
             blocks.add(new Preformatted("", String.join("\n", commands)));
         }
-        answer.stream().filter(block -> !textOnly.contains(block)).forEach(blocks::add);
+        answer.stream()
+                .filter(block -> !textOnly.contains(block))
+                .map(block -> block instanceof Table table
+                        ? NarrowTable.tables(table, keyColumns, PAGE_WIDTH)
+                        : List.of(block))
+                .forEach(blocks::addAll);
         if (!notes.isEmpty()) {
             blocks.add(new Folded(ReportNumbers.counted(notes.size(), "note"), notes));
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -7,12 +8,11 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Multiples;
 import dev.lockstep.page.ParallelPlot;
-import dev.lockstep.page.Point;
 import dev.lockstep.page.Prose;
-import dev.lockstep.page.Series;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.NumericAxis;
 import dev.lockstep.sweep.SweepResult;
 import java.util.ArrayList;
@@ -23,11 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Charts of a sweep's metrics. If there is a numeric axis, they are lines with confidence bands, split into small
- * multiples when one chart would have too many lines. Designs other than grids get a scatter plot per parameter.
+ * multiples when one chart would have too many lines. A grid with too many lines or bars gets heat maps. Designs other than grids get a scatter plot per parameter.
  */
 final class SweepCharts {
 
@@ -65,87 +66,111 @@ final class SweepCharts {
         this.over = NumericAxis.among(axes).orElse(null);
     }
 
-    /** Returns charts for each metric that has a value in some cell, and one that combines all metrics. */
+    /** Returns charts for each metric that has a value in some cell, and for a sampled design one that combines them. */
     List<Block> of(List<String> measures) {
         if (axes.isEmpty()) {
             return List.of();
         }
         List<Block> blocks = new ArrayList<>();
-        List<Block> maps = new ArrayList<>();
-        ChartMarks marks = new ChartMarks();
         for (String measure : measures) {
             List<CellResult> cells = result.cells().stream()
                     .filter(cell -> cell.measures().containsKey(measure))
                     .toList();
-            if (!cells.isEmpty()) {
-                blocks.add(chart(measure, cells));
-                heatMap(measure).ifPresent(maps::add);
-                cells.forEach(cell ->
-                        marks.add(labels.title(measure), CellNames.text(cell.cell(), axes), estimate(cell, measure)));
-            } else {
-                blocks.add(new Prose("No chart of " + labels.title(measure) + ": no cell has a value."));
-            }
+            blocks.add(
+                    cells.isEmpty()
+                            ? noChart(measure, "no cell has a value")
+                            : constant(
+                                            labels.of(measure),
+                                            cells.stream()
+                                                    .map(cell -> estimate(cell, measure))
+                                                    .toList())
+                                    .orElseGet(() -> chart(measure, cells)));
         }
-        List<Block> all = new ArrayList<>(Report.inGrid(blocks));
-        all.addAll(marks.notes());
-        all.addAll(Report.inGrid(maps));
-        parallel(measures).ifPresent(all::add);
-        return all;
+        parallel(measures).ifPresent(blocks::add);
+        return Report.inGrid(blocks);
     }
 
-    /** Returns the main chart of a metric, over cells that all have a value. */
+    /** Returns the chart of a metric, over cells that all have a value. */
     Block chart(String measure, List<CellResult> cells) {
         if (!CellNames.isGrid(result.plan())) {
             return points(measure, cells);
         }
-        if (over != null) {
-            return lines(measure, cells, over);
-        }
-        if (cells.size() > MAX_BARS) {
-            return new Prose("No chart of " + labels.title(measure) + ": it would have " + cells.size()
-                    + " bars. See the table.");
-        }
-        List<String> names = cells.stream()
-                .map(cell -> ChartMarks.label(CellNames.text(cell.cell(), axes), estimate(cell, measure)))
-                .toList();
-        List<Point> points = new ArrayList<>();
-        for (CellResult cell : cells) {
-            Estimate estimate = estimate(cell, measure);
-            points.add(new Point(estimate.mean(), points.size(), estimate.low(), estimate.high()));
-        }
-        return Chart.of(
-                labels.title(measure),
-                labels.axis(measure),
-                ChartAxis.categories("", names),
-                List.of(new Series(labels.of(measure).text(), Form.BARS, points)));
+        return (over == null ? bars(measure, cells) : lines(measure, cells, over))
+                .or(() -> heatMap(measure))
+                .orElseGet(() -> noChart(measure, "the grid has too many cells; see the table"));
     }
 
-    private Block lines(String measure, List<CellResult> cells, NumericAxis axis) {
+    /** Returns a sentence instead of a chart if a metric has the same value in every run. */
+    static Optional<Block> constant(MetricLabel measure, List<Estimate> means) {
+        double first = means.get(0).mean();
+        return means.stream().allMatch(one -> one.mean() == first && Objects.equals(one.halfWidth(), 0.0))
+                ? Optional.of(new Prose(
+                        "No chart of " + measure.title() + ": every value is " + EstimateText.of(first) + "."))
+                : Optional.empty();
+    }
+
+    private Block noChart(String measure, String reason) {
+        return new Prose("No chart of " + labels.title(measure) + ": " + reason + ".");
+    }
+
+    private Optional<Block> bars(String measure, List<CellResult> cells) {
+        Map<String, Estimate> means = new LinkedHashMap<>();
+        cells.forEach(cell -> means.put(CellNames.inChart(cell.cell(), axes), estimate(cell, measure)));
+        return bars(labels.of(measure), means);
+    }
+
+    /** Returns a bar for each mean, or empty if there are too many. */
+    static Optional<Block> bars(MetricLabel measure, Map<String, Estimate> means) {
+        if (means.size() > MAX_BARS) {
+            return Optional.empty();
+        }
+        List<String> names = List.copyOf(means.keySet());
+        MeanSeries bars = MeanSeries.horizontal(Form.BARS);
+        means.forEach((name, mean) -> bars.add(measure.text(), names.indexOf(name), mean));
+        return Optional.of(Chart.of(
+                measure.title(),
+                ChartAxis.linear(measure.text(), measure.unit()),
+                ChartAxis.categories("", names),
+                bars.series()));
+    }
+
+    private Optional<Block> lines(String measure, List<CellResult> cells, NumericAxis axis) {
         List<Axis> others = new ArrayList<>(
                 axes.stream().filter(one -> !one.path().equals(axis.path())).toList());
-        int lines = others.stream().mapToInt(one -> one.values().size()).reduce(1, Math::multiplyExact);
-        if (lines <= MAX_LINES_PER_PANEL || others.size() == 1) {
-            return lines > MAX_LINES
-                    ? new Prose("No chart of " + labels.title(measure) + ": it would have " + lines
-                            + " lines. See the table.")
-                    : lines(measure, cells, axis, others).chart("");
-        }
-        Axis lineAxis = others.stream()
-                .filter(one -> one.values().size() <= MAX_LINES_PER_PANEL)
-                .max(Comparator.comparingInt(one -> one.values().size()))
-                .orElse(others.get(0));
-        others.remove(lineAxis);
-        Map<String, List<CellResult>> panels = new LinkedHashMap<>();
-        cells.forEach(cell -> panels.computeIfAbsent(CellNames.text(cell.cell(), others), name -> new ArrayList<>())
-                .add(cell));
-        if (panels.size() > MAX_LINES || lineAxis.values().size() > MAX_LINES) {
-            return new Prose(
-                    "No chart of " + labels.title(measure) + ": it would have " + lines + " lines. See the table.");
+        List<Axis> ofLines = ofLines(others);
+        others.removeAll(ofLines);
+        if (combinations(ofLines) > MAX_LINES || combinations(others) > MAX_PANELS) {
+            return Optional.empty();
+        } else if (others.isEmpty()) {
+            return Optional.of(lines(measure, cells, axis, ofLines).chart(""));
         }
         List<Chart> charts = new ArrayList<>();
-        panels.forEach((name, within) ->
-                charts.add(lines(measure, within, axis, List.of(lineAxis)).titled(name)));
-        return new Multiples(labels.title(measure) + " by " + axis.path(), charts);
+        panels(cells, others)
+                .forEach((name, within) ->
+                        charts.add(lines(measure, within, axis, ofLines).titled(name)));
+        return Optional.of(new Multiples(labels.title(measure) + " by " + axis.path(), charts));
+    }
+
+    /** Selects the parameters whose values are the lines of a chart. The others get a panel for each combination. */
+    static List<Axis> ofLines(List<Axis> axes) {
+        if (combinations(axes) <= MAX_LINES_PER_PANEL) {
+            return List.copyOf(axes);
+        }
+        return List.of(axes.stream()
+                .filter(one -> one.values().size() <= MAX_LINES_PER_PANEL)
+                .max(Comparator.comparing(CellNames::isProtocol)
+                        .thenComparingInt(one -> one.values().size()))
+                .orElse(axes.get(0)));
+    }
+
+    private static int combinations(List<Axis> axes) {
+        return axes.stream().mapToInt(one -> one.values().size()).reduce(1, Math::multiplyExact);
+    }
+
+    private static Map<String, List<CellResult>> panels(List<CellResult> cells, List<Axis> axes) {
+        return cells.stream()
+                .collect(Collectors.groupingBy(
+                        cell -> CellNames.text(cell.cell(), axes), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Returns one line for each combination of the {@code others} parameters. */
@@ -153,7 +178,7 @@ final class SweepCharts {
         AxisLines lines = new AxisLines(labels.of(measure), axis);
         for (CellResult cell : cells) {
             String value = cell.cell().parameters().getOrDefault(axis.path(), "");
-            lines.add(CellNames.text(cell.cell(), others), value, estimate(cell, measure));
+            lines.add(CellNames.inChart(cell.cell(), others), value, estimate(cell, measure));
         }
         return lines;
     }
@@ -163,16 +188,21 @@ final class SweepCharts {
         List<Chart> charts = new ArrayList<>();
         for (Axis axis : axes) {
             NumericAxis.of(axis).ifPresent(numbers -> {
-                List<Point> points = cells.stream()
-                        .map(cell -> Point.of(
-                                numbers.number(cell.cell().parameters().getOrDefault(axis.path(), "")),
-                                estimate(cell, measure).mean()))
-                        .toList();
+                MeanSeries points = MeanSeries.vertical(Form.POINTS);
+                for (CellResult cell : cells) {
+                    String protocol = CellNames.inChart(
+                            cell.cell(),
+                            axes.stream().filter(CellNames::isProtocol).toList());
+                    points.add(
+                            protocol.isEmpty() ? labels.of(measure).text() : protocol,
+                            numbers.number(text(cell.cell().parameters(), axis)),
+                            estimate(cell, measure));
+                }
                 charts.add(Chart.of(
                         axis.path(),
                         ChartAxis.linear(axis.path(), numbers.unit()),
                         labels.axis(measure),
-                        List.of(new Series(labels.of(measure).text(), Form.POINTS, points))));
+                        points.series()));
             });
         }
         return new Multiples(labels.title(measure) + " by each parameter", charts);
@@ -190,21 +220,19 @@ final class SweepCharts {
      * Returns a heat map of a metric over the two parameters with the most values, for each combination of the others.
      */
     private Optional<Block> heatMap(String measure) {
-        if (axes.size() < 2 || !CellNames.isGrid(result.plan())) {
+        if (axes.size() < 2) {
             return Optional.empty();
         }
         List<Axis> others = new ArrayList<>(axes);
         others.sort(Comparator.comparingInt((Axis axis) -> axis.values().size()).reversed());
         Axis x = others.remove(0);
         Axis y = others.remove(0);
-        Map<String, List<CellResult>> panels = new LinkedHashMap<>();
-        result.cells()
-                .forEach(cell -> panels.computeIfAbsent(CellNames.text(cell.cell(), others), name -> new ArrayList<>())
-                        .add(cell));
+        Map<String, List<CellResult>> panels = panels(result.cells(), others);
         if (panels.size() > MAX_PANELS) {
             return Optional.empty();
         }
-        String title = labels.title(measure) + " by " + x.path() + " and " + y.path();
+        String title = labels.title(measure) + " by " + x.path() + " and " + y.path()
+                + (isExact(measure) ? "" : "; blank where absent or only a lower bound");
         List<HeatMap> maps = new ArrayList<>();
         panels.forEach((name, cells) -> maps.add(map(name.isEmpty() ? title : name, measure, x, y, cells)));
         return Optional.of(maps.size() == 1 ? maps.get(0) : new Multiples(title, maps));
@@ -216,7 +244,7 @@ final class SweepCharts {
         Map<List<String>, Double> means = new HashMap<>();
         for (CellResult cell : cells) {
             Estimate estimate = cell.measures().get(measure);
-            if (estimate != null) {
+            if (estimate != null && !estimate.isLowerBound()) {
                 Map<String, String> parameters = cell.cell().parameters();
                 means.put(List.of(text(parameters, x), text(parameters, y)), estimate.mean());
             }
@@ -248,20 +276,24 @@ final class SweepCharts {
         return halfWidths.length == 0 ? 0 : HALF_WIDTHS_PER_SCALE * halfWidths[halfWidths.length / 2];
     }
 
+    /** Returns whether every cell has a value that is no lower bound. */
+    private boolean isExact(String measure) {
+        return result.cells().stream()
+                .allMatch(cell -> cell.measures().containsKey(measure)
+                        && !estimate(cell, measure).isLowerBound());
+    }
+
     private static String text(Map<String, String> parameters, Axis axis) {
         return parameters.getOrDefault(axis.path(), "");
     }
 
     /**
-     * Returns a parallel coordinates plot of the parameters and the metrics that all cells have; empty if there are few
-     * parameters.
+     * Returns a parallel coordinates plot of the parameters and the exact metrics; empty for a grid or few parameters.
      */
     private Optional<Block> parallel(List<String> measures) {
-        List<String> shared = measures.stream()
-                .filter(measure ->
-                        result.cells().stream().allMatch(cell -> cell.measures().containsKey(measure)))
-                .toList();
-        if (axes.size() < MIN_PARALLEL_AXES
+        List<String> shared = measures.stream().filter(this::isExact).toList();
+        if (CellNames.isGrid(result.plan())
+                || axes.size() < MIN_PARALLEL_AXES
                 || shared.isEmpty()
                 || result.cells().size() > MAX_PARALLEL_LINES) {
             return Optional.empty();
@@ -276,10 +308,7 @@ final class SweepCharts {
                 line.add(coordinate(
                         axes.get(axis), all.get(axis), text(cell.cell().parameters(), axes.get(axis))));
             }
-            for (String measure : shared) {
-                Estimate estimate = cell.measures().get(measure);
-                line.add(estimate == null ? 0 : estimate.mean());
-            }
+            shared.forEach(measure -> line.add(estimate(cell, measure).mean()));
             lines.add(line);
         }
         String colored = shared.get(shared.size() - 1);

@@ -1,6 +1,6 @@
 // Number formats and axes. Concatenated with the other chart scripts; see charts.js.
 
-const MIN_DECADES = 2;
+const MAX_FINE_DECADES = 3.5;
 const MAX_INTERVAL_RATIO = 100;
 const CHAR_WIDTH = 7;
 const Y_AXIS_WIDTH = 80;
@@ -38,12 +38,15 @@ function lowestShown(chart, point) {
   return isOpen(chart, point) ? (valueOf(chart, point) > 0 ? valueOf(chart, point) : point[3]) / 2 : point[2];
 }
 
-/** Explains what a logarithmic axis cannot show; empty if it shows everything. */
+/** Explains the marks of a chart, and what a logarithmic axis cannot show; empty if there is nothing to explain. */
 function axisNote(chart) {
   const points = valueAxis(chart).scale === "LOGARITHMIC" ? chart.series.flatMap((series) => series.points) : [];
-  const hasArrows = points.some((point) => isOpen(chart, point) && point[3] > 0);
-  const hasZeros = points.some((point) => valueOf(chart, point) !== null && valueOf(chart, point) <= 0);
-  return [hasArrows && "An arrow marks an interval that continues towards zero.", hasZeros && "The logarithmic axis omits values of zero."]
+  return [
+    chart.series.some((series) => series.lowerBounds.length > 0) && "An arrow from a value marks a lower bound: the true value is higher.",
+    chart.series.some((series) => series.unreliable.length > 0) && "* marks an unreliable interval.",
+    points.some((point) => isOpen(chart, point) && point[3] > 0) && "A downward arrow marks an interval that continues towards zero.",
+    points.some((point) => valueOf(chart, point) !== null && valueOf(chart, point) <= 0) && "The logarithmic axis omits values of zero.",
+  ]
     .filter(Boolean)
     .join(" ");
 }
@@ -58,17 +61,25 @@ function numbersOn(chart, axis) {
   return numbers.filter((value) => value !== null && value > 0);
 }
 
-/** Returns the base of a logarithmic axis. Powers of ten are too coarse for a narrow range. */
-function logBase(chart, axis) {
-  const numbers = axis.ends || numbersOn(chart, axis);
-  const decades = Math.log10(Math.max(...numbers) / Math.min(...numbers));
-  return axis.scale === "LOGARITHMIC" && decades < MIN_DECADES ? 2 : 10;
+/** Returns the values 1, 2, 5, 10 and so on that enclose those of a logarithmic axis; for a wide range, only the powers of ten. */
+function roundTicks(chart, axis) {
+  const numbers = axis.scale === "LOGARITHMIC" ? axis.ends || numbersOn(chart, axis) : [];
+  const { low, high } = rangeOf(numbers);
+  const steps = Math.log10(high / low) > MAX_FINE_DECADES ? [1] : [1, 2, 5];
+  const ticks = [];
+  for (let power = Math.floor(Math.log10(low)) - 1; power <= Math.log10(high) + 2; power++) {
+    ticks.push(...steps.map((step) => Number(step + "e" + power)));
+  }
+  const first = ticks.findIndex((tick) => tick > low) - 1;
+  const last = ticks.findIndex((tick, index) => index > first && tick >= high);
+  return ticks.slice(first, last + 1);
 }
 
 /** Returns the explicit ticks of a numeric x axis; empty if ECharts chooses them. */
 function ticksOf(chart) {
   const values = chart.x.scale === "CATEGORIES" ? [] : chart.x.categories.map(Number);
-  return values.map((value) => toCoordinate(value, chart.x)).filter((place) => place !== null);
+  const places = values.map((value) => toCoordinate(value, chart.x)).filter((place) => place !== null);
+  return places.length > 0 ? places : roundTicks(chart, chart.x);
 }
 
 /** Returns the range of an x axis with explicit ticks: the outermost ticks and points plus a margin. */
@@ -91,8 +102,9 @@ function ticksOption(chart, theme, width) {
   const data = ticks.map((tick, index) => {
     const fits = tick === last || index === 0 || (edge(tick, -1) >= free && edge(tick, 1) <= edge(last, -1));
     free = fits ? edge(tick, 1) : free;
-    return { xAxis: tick.place, label: { show: fits, formatter: tick.text } };
+    return { xAxis: tick.place, label: { show: fits, formatter: tick.text, position: isHorizontal(chart) ? "end" : "start" } };
   });
+  data.push(...roundTicks(chart, chart.y).map((tick) => ({ yAxis: tick, label: { formatter: number(tick) } })));
   const label = { position: "start", distance: 8, color: theme.faint, textBorderWidth: 0 };
   const lineStyle = { color: theme.line, type: "solid", opacity: 1, width: 0.6 };
   return { type: "line", name: "", data: [], markLine: { silent: true, symbol: "none", precision: -1, z: 1, label, lineStyle, data } };
@@ -131,19 +143,19 @@ function axisOption(chart, axis, theme, width) {
   }
   option.type = axis.scale === "LINEAR" ? "value" : "log";
   // a scatter plot shows relative positions, so its axes need not include 0
-  option.scale = !hasCategories(chart) && chart.series.some((series) => series.form === "POINTS");
+  option.scale = !hasCategories(chart) && chart.series.every((series) => series.form === "POINTS");
   if (axis.ends) {
     [option.min, option.max] = axis.ends;
-  }
-  if (option.type === "log") {
-    option.logBase = logBase(chart, axis);
   }
   if (!isVertical) {
     option.axisLabel.alignMaxLabel = "right";
   }
   option.axisLabel.formatter = (place) => number(fromCoordinate(place, axis)) + (axis.scale === "PERCENTILE" ? " %" : "");
-  if (option.logBase === 2) {
-    option.axisLabel.formatter = (place) => number(place < 1 ? Number(place.toPrecision(3)) : place);
+  const ticks = isVertical ? roundTicks(chart, axis) : [];
+  if (ticks.length > 0) {
+    // the margin keeps rounding errors from hiding the outermost ticks
+    Object.assign(option, { min: ticks[0] / 1.001, max: ticks[ticks.length - 1] * 1.001, axisTick: { show: false }, splitLine: { show: false } });
+    option.axisLabel.formatter = () => "\u2007".repeat(Math.max(...ticks.map((tick) => number(tick).length)));
   }
   if (!isVertical && ticksOf(chart).length > 0) {
     const { min, max } = tickRange(chart);

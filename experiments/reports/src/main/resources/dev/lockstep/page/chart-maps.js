@@ -189,7 +189,7 @@ function shareScale(group) {
       const step = Math.pow(10, Math.floor(Math.log10(high - low)));
       chart.y.ends = [low >= 0 && low < high / 2 ? 0 : Math.floor(low / step) * step, Math.ceil(high / step) * step];
     } else if (chart.y.scale === "LOGARITHMIC" && low > 0) {
-      chart.y.ends = [Math.pow(10, Math.floor(Math.log10(low))), Math.pow(10, Math.ceil(Math.log10(high)))];
+      chart.y.ends = [low, high];
     }
   });
 }

@@ -1,8 +1,9 @@
 // Chart series, with their error bars and highlighted ranges. See charts.js.
 
-const DASHES = ["solid", "dashed", "dotted"];
+const DASHES = ["solid", [7, 4], [2, 3], [10, 3, 2, 3], [14, 6], [10, 3, 2, 3, 2, 3]];
 const MAX_SYMBOLS = 40;
 const SYMBOL_SIZE = 9;
+const ARROW_LENGTH = 16;
 const BAR_GAP = "15%";
 
 function isHorizontal(chart) {
@@ -38,18 +39,64 @@ function dodge(chart, index) {
   return hasCategories(chart) && chart.series[index].form === "POINTS" ? offset : 0;
 }
 
-function colorOf(series, index, theme) {
-  return theme.tones[series.tone] || theme.palette[index % theme.palette.length];
+/** Splits a name such as "raft, nodes=5" into the part that selects a colour and the part that selects a dash pattern. */
+function nameParts(name) {
+  const [first, ...rest] = name.split(", ");
+  return { key: first.replace(/^protocol=/, ""), variant: rest.join(", ") };
+}
+
+/** Gives each name one colour on the whole page, which the names next to it in any chart do not have. */
+function assignStyles(charts) {
+  const distinct = (values) => Array.from(new Set(values));
+  for (const chart of charts) {
+    const variants = distinct(chart.series.map((series) => nameParts(series.name).variant));
+    const hasDashes = variants.length <= DASHES.length && chart.series.every(isLine);
+    chart.series.forEach((series) => {
+      series.key = hasDashes ? nameParts(series.name).key : series.name;
+      series.dash = hasDashes ? variants.indexOf(nameParts(series.name).variant) : 0;
+    });
+  }
+  const ofSeries = charts.map((chart) => chart.series.map((series) => series.key));
+  // labelled bars have the colours of their names if another chart has a series of one of them
+  const ofBars = charts.map((chart) => {
+    const isOneSet = isHorizontal(chart) && chart.series.length === 1 && chart.series[0].form === "BARS";
+    const keys = isOneSet ? chart.y.categories.map((name) => nameParts(name).key) : [];
+    return keys.some((key) => ofSeries.flat().includes(key)) ? keys : [];
+  });
+  const groups = charts.flatMap((chart, index) => [ofBars[index], ofSeries[index]]);
+  const slots = new Map();
+  const neighbours = (keys) => distinct(groups.filter((group) => group.some((key) => keys.includes(key))).flat());
+  const freeSlot = (keys) => [...keys.keys()].find((slot) => keys.every((key) => slots.get(key) !== slot));
+  for (const key of distinct(groups.flat())) {
+    // while the palette lasts, the neighbours of neighbours differ too
+    const slot = freeSlot(neighbours(neighbours([key])));
+    slots.set(key, slot < PALETTES.light.length ? slot : freeSlot(neighbours([key])));
+  }
+  charts.forEach((chart, index) => {
+    chart.series.forEach((series) => (series.slot = slots.get(series.key)));
+    chart.barSlots = ofBars[index].map((key) => slots.get(key));
+  });
+}
+
+function isLine(series) {
+  return ["LINE", "BAND", "STEP"].includes(series.form);
+}
+
+function colorOf(series, theme) {
+  return theme.tones[series.tone] || theme.palette[series.slot % theme.palette.length];
 }
 
 function seriesOption(chart, series, index, theme) {
-  const color = colorOf(series, index, theme);
-  const dash = DASHES[Math.floor(index / theme.palette.length) % DASHES.length];
+  const color = colorOf(series, theme);
+  const dash = DASHES[(series.dash + Math.floor(series.slot / theme.palette.length)) % DASHES.length];
   const option = { name: series.name, data: pointsOf(chart, series), color: color, z: 3 };
   if (series.form === "BARS" || series.form === "STACKED_BARS") {
     option.type = "bar";
     option.barMaxWidth = 34;
     option.barGap = BAR_GAP;
+    if (chart.barSlots.length > 0) {
+      option.itemStyle = { color: (bar) => colorOf({ slot: chart.barSlots[bar.value[1]] }, theme) };
+    }
     if (series.form === "STACKED_BARS") {
       option.stack = "all";
       option.itemStyle = { borderColor: theme.page, borderWidth: 1 };
@@ -69,26 +116,27 @@ function seriesOption(chart, series, index, theme) {
   return option;
 }
 
-/** Draws error bars. They have the name of their series, so that the legend toggles both. */
+/** Draws error bars and marks. They have the name of their series, so that the legend toggles both. */
 function intervalOption(chart, series, index, theme) {
   const bars = chart.series.filter((one) => one.form === "BARS").length;
   const horizontal = isHorizontal(chart);
   const data = series.points
-    .filter((point) => point.length > 2 && point[1] !== null && (series.form !== "BAND" || isOpen(chart, point)))
-    .map((point) => [
-      horizontal ? point[1] : toCoordinate(point[0], chart.x),
-      toCoordinate(lowestShown(chart, point), valueAxis(chart)),
-      toCoordinate(point[3], valueAxis(chart)),
-      Number(isOpen(chart, point)),
-    ])
+    .map((point, at) => {
+      const isBound = series.lowerBounds.includes(at);
+      const isUnreliable = series.unreliable.includes(at);
+      const hasBar = point.length > 2 && point[1] !== null && (series.points.length <= MAX_SYMBOLS || series.form !== "BAND" || isUnreliable || isOpen(chart, point));
+      const ends = hasBar ? [lowestShown(chart, point), point[3]] : isBound ? [valueOf(chart, point), valueOf(chart, point)] : [null, null];
+      const place = horizontal ? point[1] : toCoordinate(point[0], chart.x);
+      return [place, ...ends.map((end) => toCoordinate(end, valueAxis(chart))), ...[isOpen(chart, point), isBound, isUnreliable].map(Number)];
+    })
     .filter((item) => item.every((value) => value !== null));
   return {
     type: "custom",
     name: series.name,
-    color: colorOf(series, index, theme),
+    color: colorOf(series, theme),
     data: data,
     encode: horizontal ? { x: [1, 2], y: 0 } : { x: 0, y: [1, 2] },
-    clip: true,
+    clip: series.lowerBounds.length + series.unreliable.length === 0,
     silent: true,
     z: 4,
     renderItem: function (params, api) {
@@ -101,16 +149,22 @@ function intervalOption(chart, series, index, theme) {
         return horizontal ? [x + up, y + offset + across] : [x + offset + across, y - up];
       };
       const color = series.form === "BARS" ? theme.ink : api.visual("color");
-      return errorBar(at, api.value(1), api.value(2), api.value(3) === 1, color);
+      return errorBar(at, api.value(1), api.value(2), [3, 4, 5].map((flag) => api.value(flag) === 1), color);
     },
   };
 }
 
-function errorBar(at, low, high, hasArrow, color) {
+function errorBar(at, low, high, [hasArrow, isBound, isUnreliable], color) {
   const line = (...points) => ({ type: "polyline", shape: { points }, style: { stroke: color, lineWidth: 1.5, fill: "none" } });
   const cap = (value) => line(at(value, -4, 0), at(value, 4, 0));
+  if (isBound) {
+    const head = line(at(low, -4, ARROW_LENGTH - 6), at(low, 0, ARROW_LENGTH), at(low, 4, ARROW_LENGTH - 6));
+    return { type: "group", children: [line(at(low, 0, 0), at(low, 0, ARROW_LENGTH)), head] };
+  }
   const arrow = line(at(low, -4, 6), at(low, 0, 0), at(low, 4, 6));
-  return { type: "group", children: [line(at(low, 0, 0), at(high, 0, 0)), cap(high), hasArrow ? arrow : cap(low)] };
+  const [x, y] = at(high, 0, 6);
+  const star = { type: "text", style: { text: "*", x, y: y + 3, fill: color, fontSize: 18, align: "center", verticalAlign: "middle" } };
+  return { type: "group", children: [line(at(low, 0, 0), at(high, 0, 0)), cap(high), hasArrow ? arrow : cap(low), ...(isUnreliable ? [star] : [])] };
 }
 
 /** Draws the confidence band of a line, as one polygon per segment. At an open interval it ends at the arrow. */
@@ -120,7 +174,7 @@ function bandOption(chart, series, index, theme) {
   return {
     type: "custom",
     name: series.name,
-    color: colorOf(series, index, theme),
+    color: colorOf(series, theme),
     data: points.map((point) => [toCoordinate(point[0], chart.x), point[3], low(point)]),
     encode: { x: 0, y: [1, 2] },
     clip: true,

@@ -54,8 +54,8 @@ function tooltip(chart, hits) {
     const value = hit.value[horizontal ? 0 : 1];
     const series = chart.series.find((one) => one.name === hit.seriesName);
     const text = value === null ? "none" : withUnit(fromCoordinate(value, values), values);
-    return hit.marker + escape(hit.seriesName) + "  <b>" + escape(text) + "</b>"
-      + escape(intervalText(series.points[hit.dataIndex], values));
+    return hit.marker + escape(hit.seriesName) + "  <b>" + (series.lowerBounds.includes(hit.dataIndex) ? "above " : "") + escape(text) + "</b>"
+      + escape(intervalText(series.points[hit.dataIndex], values)) + (series.unreliable.includes(hit.dataIndex) ? " (unreliable)" : "");
   });
   const bands = chart.bands
     .filter((band) => places === chart.x && band.from <= place && place <= band.until)
@@ -70,7 +70,7 @@ function legendRows(chart, width) {
   let rows = 1;
   let used = 0;
   chart.series.forEach((series) => {
-    const item = 40 + series.name.length * CHAR_WIDTH;
+    const item = 52 + series.name.length * CHAR_WIDTH;
     [rows, used] = used > 0 && used + item > width ? [rows + 1, item] : [rows, used + item];
   });
   return rows;
@@ -83,7 +83,12 @@ function extraLegendHeight(chart, width) {
 }
 
 function hasLines(chart) {
-  return chart.series.some((one) => ["LINE", "BAND", "STEP"].includes(one.form));
+  return chart.series.some(isLine);
+}
+
+/** Returns whether a chart has a series that neither its title nor the axis of its values names. */
+function namesOwnSeries(chart) {
+  return chart.series.some((one) => !(chart.title + valueAxis(chart).title).toLowerCase().includes(one.name.toLowerCase()));
 }
 
 function isZoomable(chart) {
@@ -100,7 +105,7 @@ function option(chart, width) {
   }
   const series = chart.series.map((one, index) => seriesOption(chart, one, index, theme));
   chart.series.forEach((one, index) => {
-    if (one.points.some((point) => point.length > 2)) {
+    if (one.lowerBounds.length > 0 || one.points.some((point) => point.length > 2)) {
       series.push(intervalOption(chart, one, index, theme));
       if (one.form === "BAND") {
         series.push(bandOption(chart, one, index, theme));
@@ -110,13 +115,12 @@ function option(chart, width) {
   if (chart.bands.length > 0) {
     series.push(bandsOption(chart, theme));
   }
-  if (ticksOf(chart).length > 0) {
+  if (ticksOf(chart).length > 0 || chart.y.scale === "LOGARITHMIC") {
     series.push(ticksOption(chart, theme, width));
   }
-  const isLine = hasLines(chart);
   // panels with the same x axis get the same controls, so that their plots line up
   const canZoom = (chart.peers || [chart]).some(isZoomable);
-  const hasLegend = (chart.peers || [chart]).some((one) => one.series.length > 1);
+  const hasLegend = (chart.peers || [chart]).some((one) => one.series.length > 1 || namesOwnSeries(one));
   return {
     animation: false,
     color: theme.palette,
@@ -128,6 +132,9 @@ function option(chart, width) {
       data: chart.series.map((one) => one.name),
       left: 0,
       top: 0,
+      itemWidth: chart.series.some((one) => one.dash > 0) ? 34 : 18,
+      itemHeight: 9,
+      itemGap: 16,
       textStyle: { color: theme.ink },
       inactiveColor: theme.line,
       pageTextStyle: { color: theme.faint },
@@ -142,8 +149,8 @@ function option(chart, width) {
       containLabel: true,
     },
     tooltip: {
-      trigger: isLine || hasCategories(chart) ? "axis" : "item",
-      axisPointer: { type: hasCategories(chart) && !isLine ? "shadow" : "line" },
+      trigger: hasLines(chart) || hasCategories(chart) ? "axis" : "item",
+      axisPointer: { type: hasCategories(chart) && !hasLines(chart) ? "shadow" : "line" },
       confine: true,
       backgroundColor: theme.raised,
       borderColor: theme.line,
@@ -195,6 +202,7 @@ function fail(place, error) {
 }
 
 root.classList.add("drawn");
+assignStyles(charts.filter((chart) => chart.series));
 document.querySelectorAll(".panels").forEach((panels) => {
   const all = Array.from(panels.querySelectorAll(".plot"), (place) => charts[Number(place.dataset.chart)]);
   const metricOf = (chart) => (chart.kind === "HEAT_MAP" ? chart.measure : chart.y.title);

@@ -209,9 +209,9 @@ class FittedCostsTest {
                 "--set=workload.openLoop.rate=10",
                 "--set=costs=" + costs,
                 "--set=costs.receiveMessage=1ms",
-                "--summary",
                 "--out",
                 out);
+        assertThat(summary).containsSubsequence("POOR FIT", "fingerprint");
         assertThat(List.of(summary, Files.readString(out.resolve("scorecard.html"))))
                 .allSatisfy(text -> assertThat(text)
                         .containsOnlyOnce("POOR FIT")

@@ -1,0 +1,72 @@
+package dev.lockstep.report;
+
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
+import dev.lockstep.sweep.Estimate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Builds the series of a chart from means over seeds, with their intervals and marks. */
+final class MeanSeries {
+
+    private record Key(String name, Form form) {}
+
+    private final Form form;
+    private final boolean isHorizontal;
+    private final Map<Key, List<Point>> points = new LinkedHashMap<>();
+
+    private MeanSeries(Form form, boolean isHorizontal) {
+        this.form = form;
+        this.isHorizontal = isHorizontal;
+    }
+
+    /** Returns a builder whose means are on the y axis. */
+    static MeanSeries vertical(Form form) {
+        return new MeanSeries(form, false);
+    }
+
+    /** Returns a builder whose means are on the x axis, in rows. */
+    static MeanSeries horizontal(Form form) {
+        return new MeanSeries(form, true);
+    }
+
+    /** Adds a point to the series of this name. {@code place} is its coordinate on the other axis. */
+    void add(String name, double place, Estimate estimate) {
+        add(name, place, estimate, 1);
+    }
+
+    /** Like {@link #add(String, double, Estimate)}, in another unit, such as percent. */
+    void add(String name, double place, Estimate estimate, double scale) {
+        double mean = scale * estimate.mean();
+        Double low = estimate.low();
+        Double high = estimate.high();
+        Point point = new Point(
+                isHorizontal ? mean : place,
+                isHorizontal ? place : mean,
+                low == null ? null : (Double) (scale * low),
+                high == null ? null : (Double) (scale * high));
+        add(new Key(name, form), point);
+        if (estimate.isLowerBound()) {
+            add(new Key(name, Form.LOWER_BOUNDS), point);
+        } else if (!estimate.intervalMark().isEmpty()) {
+            add(new Key(name, Form.UNRELIABLE), point);
+        }
+    }
+
+    private void add(Key key, Point point) {
+        points.computeIfAbsent(key, unseen -> new ArrayList<>()).add(point);
+    }
+
+    /** Returns the series, each in the order of its places. */
+    List<Series> series() {
+        Comparator<Point> byPlace = Comparator.comparingDouble(isHorizontal ? Point::y : Point::x);
+        List<Series> series = new ArrayList<>();
+        points.forEach((key, ofKey) -> series.add(
+                new Series(key.name, key.form, ofKey.stream().sorted(byPlace).toList())));
+        return series;
+    }
+}
