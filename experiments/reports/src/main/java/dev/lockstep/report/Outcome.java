@@ -180,7 +180,9 @@ public final class Outcome {
         } else if (whyNoVerdict.isPresent()) {
             return Status.NO_VERDICT;
         } else if (counted.anyMatch(verdict -> verdict.tone() == Tone.BAD)) {
-            return new RunLogReport(log).hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
+            return !toleratesFailures && new RunLogReport(log).hasOnlyErrorsOfChecks()
+                    ? Status.NO_VERDICT
+                    : Status.FAILED;
         }
         return isUndecided
                         || ofChecks.filter(verdict -> verdict.tone() != Tone.GOOD)

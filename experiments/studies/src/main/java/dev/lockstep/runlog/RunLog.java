@@ -124,6 +124,13 @@ public final class RunLog {
         return this;
     }
 
+    /** Leaves the progress to a search that adds its runs at the end, because only then does it know which it rejected. */
+    public ProgressListener takeProgress() {
+        ProgressListener taken = progress;
+        progress = ProgressListener.NONE;
+        return taken;
+    }
+
     /** Corrects the planned number of runs. */
     public synchronized void expect(long planned) {
         plannedRuns = planned;
