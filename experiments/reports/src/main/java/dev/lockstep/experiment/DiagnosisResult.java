@@ -3,20 +3,17 @@ package dev.lockstep.experiment;
 import dev.lockstep.bottleneck.BottleneckAnalysis;
 import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Tried;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.DiagnosisOutput;
 import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.DiagnosisTask;
 import dev.lockstep.runner.JavaEntryPoint;
 import dev.lockstep.runner.StudyRunner;
-import dev.lockstep.runner.SweepTask;
-import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.tuning.Goal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * The bottleneck of a scenario, as {@code lockstep diagnose} finds it.
  *
  * <p>The accessors throw an {@link AssertionError} if a check failed in the unchanged scenario. {@link #assertPassed} further
- * requires that the runs of all remedies passed their checks, and that a bottleneck was either found or ruled out.
+ * requires that no check failed with any remedy, that none is undecided in the scenario or with a remedy that helped, and that a
+ * bottleneck was either found or ruled out.
  */
 public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
 
@@ -54,16 +52,12 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
         }
     }
 
-    private final Diagnosis diagnosis;
-    private final DiagnosisOutput output;
-    private final SweepResult sweep;
+    private final DiagnosisTask task;
     private final Outcome outcome;
 
-    private DiagnosisResult(Diagnosis diagnosis, DiagnosisOutput output, SweepResult sweep, Outcome outcome) {
-        this.diagnosis = diagnosis;
-        this.output = output;
-        this.sweep = sweep;
-        this.outcome = outcome;
+    private DiagnosisResult(DiagnosisTask task) {
+        this.task = task;
+        this.outcome = StudyRunner.run(task, new JavaEntryPoint("diagnose"));
     }
 
     /** Diagnoses for a metric, or for the default goal if it is null. */
@@ -75,20 +69,12 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
             throw new IllegalArgumentException("seeds=" + seeds.text() + " must be at least two seeds for diagnose");
         }
         Goal goal = metric == null ? null : Searches.goal(metric, isMaximized, scenario);
-        ConsoleProgress progress = new ConsoleProgress("diagnose " + scenario.name());
-        BottleneckAnalysis analysis = BottleneckAnalysis.observe(scenario, seeds, goal, setup.workers(), progress);
-        Searches.requireNotInterrupted("diagnose");
-
-        SweepExecution execution = analysis.prepare(setup.workers());
-        DiagnosisOutput output = new DiagnosisOutput(analysis, execution, false);
-        SweepTask task = new SweepTask(execution, output);
-        Outcome outcome = StudyRunner.run(task, new JavaEntryPoint("diagnose"));
-        return new DiagnosisResult(analysis.diagnosis(), output, task.result(), outcome);
+        return new DiagnosisResult(new DiagnosisTask(scenario, seeds, goal, setup.workers()));
     }
 
     /** Returns the metric to which the gains refer. */
     public Metric goal() {
-        return sweep.metrics().require(sound().goal().name());
+        return MetricRegistry.of(sound().scenario()).require(sound().goal().name());
     }
 
     /**
@@ -118,22 +104,11 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
         return outcome;
     }
 
-    @Override
-    int mainSections() {
-        return 3;
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        boolean hasPassed = sweep.checks().runs().passed() == sweep.plan().runs() && diagnosis.isConclusive();
-        return hasPassed ? Optional.empty() : Optional.of(Searches.explanation(this));
-    }
-
     private Diagnosis sound() {
-        if (!output.forExitCode(sweep).held()) {
-            throw new AssertionError(Searches.explanation(this));
+        if (task.hasOriginalFailed()) {
+            throw new AssertionError(outcome.explanation());
         }
-        return diagnosis;
+        return task.diagnosis();
     }
 
     private Bottleneck confirmedBy(Tried tried) {
@@ -143,7 +118,7 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
                 tried.proposal().text(),
                 tried.proposal().isWhatIf(),
                 Objects.requireNonNull(tried.gain()),
-                ScenarioTree.of(diagnosis.scenario())
+                ScenarioTree.of(task.diagnosis().scenario())
                         .with(tried.proposal().assignments())
                         .bind());
     }

@@ -13,7 +13,6 @@ import dev.lockstep.tuning.Goal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CancellationException;
 
 /** What diagnosis and tuning have in common: each tries changes to one scenario. */
 final class Searches {
@@ -39,12 +38,6 @@ final class Searches {
     static List<String> replay(Scenario scenario, Path capsule) {
         Class<?> protocol = Protocols.named(scenario.protocol()).getClass();
         return SweepLines.replay(capsule, arguments -> CommandForm.forProtocol(protocol, arguments));
-    }
-
-    static void requireNotInterrupted(String task) {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException(task + " was interrupted");
-        }
     }
 
     static String explanation(StudyResult<?> result) {

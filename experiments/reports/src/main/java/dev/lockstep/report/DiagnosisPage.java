@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.bottleneck.Diagnosis;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 
 /** {@link DiagnosisReport} as a page, for Markdown and HTML. */
@@ -13,16 +14,11 @@ public final class DiagnosisPage {
      * diagnosis.
      */
     public static Page of(Diagnosis diagnosis, boolean held, String command) {
-        return of(diagnosis, true, held, command);
-    }
-
-    static Page of(Diagnosis diagnosis, boolean isCommandLine, boolean held, String command) {
-        Report report = new DiagnosisReport(diagnosis, isCommandLine).content().scenario(diagnosis.scenario());
+        Outcome outcome = new DiagnosisReport(diagnosis).outcome(Facts.of());
+        outcome.summary().setUp("seeds " + diagnosis.seeds());
         if (!held) {
-            report.banner(Verdicts.failed("in some runs"));
+            outcome.summary().verdict(Verdicts.failed("in some runs"));
         }
-        String subtitle = "goal " + diagnosis.goal().name() + "\nseeds "
-                + diagnosis.seeds().text();
-        return report.page("diagnose " + diagnosis.scenario().name(), subtitle, command);
+        return outcome.page(command);
     }
 }

@@ -1,81 +1,121 @@
 package dev.lockstep.report;
 
+import static dev.lockstep.report.GoalText.PERCENT;
+
 import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Effect;
 import dev.lockstep.bottleneck.Finding;
 import dev.lockstep.bottleneck.Tried;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.store.ShellWords;
+import dev.lockstep.runlog.RunLog;
+import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
-import dev.lockstep.tuning.Goal;
+import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.threshold.ThresholdMeasure;
+import dev.lockstep.tuning.Hints;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The report on a scenario's bottleneck. */
 public final class DiagnosisReport {
 
-    private static final double PERCENT = 100;
-
     private final Diagnosis diagnosis;
-    private final Goal goal;
-    private final boolean isCommandLine;
+    private final List<CellResult> arms;
+    private final RunLogReport runs;
+    private final Hints hints;
+    private final MetricLabel goal;
+    private final String goalMetric;
 
     public DiagnosisReport(Diagnosis diagnosis) {
-        this(diagnosis, true);
+        this(diagnosis, List.of(), new RunLog(List.of()), Hints.OPTIONS);
     }
 
-    DiagnosisReport(Diagnosis diagnosis, boolean isCommandLine) {
-        this.isCommandLine = isCommandLine;
-        this.diagnosis = diagnosis;
-        this.goal = diagnosis.goal();
-    }
-
-    /** Returns the conclusion. */
+    /** Creates a report that also has the intervals and the throughput of the arms, of which the first is the scenario. */
     @Internal
-    public Summary summary() {
-        return new Summary().results(verdict());
+    public DiagnosisReport(Diagnosis diagnosis, List<CellResult> arms, RunLog log, Hints hints) {
+        this.diagnosis = diagnosis;
+        this.arms = arms;
+        this.runs = new RunLogReport(log);
+        this.hints = hints;
+        this.goal = GoalText.label(diagnosis.goal(), diagnosis.scenario());
+        ThresholdMeasure measure = diagnosis.goal().measure();
+        this.goalMetric = measure == null ? "" : measure.figure();
     }
 
-    /** Prints the evidence, the changes that were tried, and the conclusion. */
+    /** Prints the conclusion, the changes that were tried, and the evidence. */
     public void print(PrintStream out) {
-        content().print(out);
+        outcome(Facts.of()).print(out);
     }
 
-    Report content() {
-        Report report = new Report(Report.RESULT).section("Evidence").gap();
+    /** Returns the outcome, whose details end with the cost of the runs. */
+    @Internal
+    public Outcome outcome(Facts cost) {
+        Report details = new Report(Report.RESULT);
+        if (diagnosis.tried().stream().anyMatch(tried -> tried.gain() != null)) {
+            details.pageOnly(this::chart);
+        }
+        details.section("Evidence");
         for (Finding finding : diagnosis.findings()) {
             String text = finding.limit() + ": " + finding.evidence();
-            report.textOnly(List.of((finding.isSuspect() ? "! " : "  ") + text));
-            report.pageOnly(() -> finding.isSuspect() ? new Verdict(Tone.WARNING, text) : new Prose(text));
+            details.textOnly(List.of((finding.isSuspect() ? "! " : "  ") + text));
+            details.pageOnly(() -> finding.isSuspect() ? new Verdict(Tone.WARNING, text) : new Prose(text));
         }
-        if (!diagnosis.tried().isEmpty()) {
-            report.section("Changes tried")
-                    .pageOnly(this::chart)
-                    .table(table())
-                    .gap()
-                    .prose(legend());
+        details.gap().cost(cost).scenario(diagnosis.scenario());
+
+        Outcome outcome = new Outcome("Diagnosis of " + diagnosis.scenario().name(), details).json(this::toJson);
+        List<Row> rows = rows();
+        if (arms.isEmpty() || arms.get(0).violations() == 0) {
+            outcome.summary()
+                    .answer(conclusion(rows.get(0)))
+                    .answer(table(rows))
+                    .answer(legend(rows));
+            if (!diagnosis.isConclusive()) {
+                outcome.undecided(verdict().get(0));
+            }
+        } else if (!diagnosis.tried().isEmpty()) {
+            // in the summary, a violation replaces the metrics
+            details.section("Changes tried").table(table(rows)).gap().prose(legend(rows));
         }
-        return report.gap().findings(verdict()).gap();
+        return outcome;
+    }
+
+    /** Returns the values of the unchanged scenario, its limit with the evidence, and the best remedies. */
+    private List<String> conclusion(Row unchanged) {
+        List<String> verdict = verdict();
+        List<String> lines = new ArrayList<>(List.of(values(unchanged)));
+        if (diagnosis.isConclusive()) {
+            lines.add(verdict.get(0));
+        }
+        diagnosis
+                .limit()
+                .ifPresent(limit -> lines.add("evidence: " + limit.finding().evidence()));
+        lines.addAll(verdict.subList(1, verdict.size()));
+        return lines;
     }
 
     /** Returns the report as the fields of a JSON object. */
     public Map<String, Object> toJson() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("scenario", diagnosis.scenario().name());
-        json.put("goal", (goal.isMaximized() ? "maximize " : "minimize ") + goal.name());
+        json.put("goal", GoalText.of(diagnosis.goal()));
         json.put("seeds", diagnosis.seeds().text());
         json.put("value", diagnosis.value());
         json.put("lowerBound", diagnosis.lowerBound());
@@ -86,43 +126,103 @@ public final class DiagnosisReport {
         return json;
     }
 
-    /** Returns a row for each change that was tried. */
-    private TextTable table() {
-        TextTable table = new TextTable()
-                .text("limit", "tried")
-                .figures(goal.name())
-                .figures("gain")
-                .text("effect");
-        for (Tried tried : diagnosis.tried()) {
-            Double value = tried.value();
-            table.row(
-                    tried.limit(),
-                    (tried.proposal().isWhatIf() ? "what if: " : "")
-                            + tried.proposal().text(),
-                    value == null ? "" : (tried.lowerBound() ? "above " : "") + goal.text(value),
-                    ReportNumbers.gain(tried.gain()),
-                    effect(tried));
+    /** A row of the table. The unchanged scenario has no proposal, and a rejected proposal has no arm. */
+    private record Row(
+            @Nullable Tried tried,
+            @Nullable CellResult arm,
+            @Nullable Estimate value) {
+
+        @Nullable
+        Estimate throughput() {
+            return arm == null ? null : arm.measures().get(RunFigures.OPERATIONS_PER_SECOND);
         }
-        return table;
     }
 
-    /** Returns the legend for the table's columns. */
-    private String legend() {
-        return "gain: in " + goal.name() + ", relative to the unchanged scenario" + baselineValue()
-                + "; mean ± 95 % confidence interval,\npaired over seeds "
-                + diagnosis.seeds().text()
-                + "; an effect requires p < 0.05 (Holm-corrected) and a difference of at least 1 %";
+    private List<Row> rows() {
+        List<Row> rows = new ArrayList<>();
+        rows.add(row(null, arms.stream().findFirst(), diagnosis.value(), diagnosis.lowerBound()));
+        for (Tried tried : diagnosis.tried()) {
+            Optional<CellResult> arm = arms.stream()
+                    .filter(one -> one.violations() == 0)
+                    .filter(one -> one.cell()
+                            .parameters()
+                            .containsValue(tried.proposal().text()))
+                    .findFirst();
+            rows.add(row(tried, arm, tried.value(), tried.lowerBound()));
+        }
+        return rows;
     }
 
-    private String baselineValue() {
-        Double value = diagnosis.value();
-        return value == null ? "" : (diagnosis.lowerBound() ? " (above " : " (") + goal.text(value) + ")";
+    private Row row(@Nullable Tried tried, Optional<CellResult> arm, @Nullable Double mean, boolean isLowerBound) {
+        Estimate withoutInterval = mean == null
+                ? null
+                : new Estimate(diagnosis.seeds().count(), mean, null, null)
+                        .marked(isLowerBound ? Estimate.Bound.LOWER : null, null);
+        Optional<Estimate> measured = arm.map(one -> one.measures().get(goalMetric));
+        return new Row(tried, arm.orElse(null), measured.orElse(withoutInterval));
+    }
+
+    private boolean addsThroughput(Row unchanged) {
+        return unchanged.throughput() != null && !goalMetric.equals(RunFigures.OPERATIONS_PER_SECOND);
+    }
+
+    private String values(Row unchanged) {
+        return GoalText.UNCHANGED + ": "
+                + (addsThroughput(unchanged)
+                        ? "throughput " + GoalText.value(unchanged.throughput(), "op/s") + ", "
+                        : "")
+                + goal.text() + " " + GoalText.value(unchanged.value(), goal.unit());
+    }
+
+    private TextTable table(List<Row> rows) {
+        TextTable table = new TextTable().text("change").row(GoalText.UNCHANGED);
+        for (Tried tried : diagnosis.tried()) {
+            table.row((tried.proposal().isWhatIf() ? "what if: " : "")
+                    + tried.proposal().text());
+        }
+        if (addsThroughput(rows.get(0))) {
+            table.figures("throughput (op/s)", rows, row -> cell(row.throughput()));
+        }
+        return table.figures(goal.title(), rows, row -> cell(row.value()))
+                .figures(
+                        GoalText.GAIN,
+                        rows,
+                        row -> row.tried() == null
+                                ? ""
+                                : GoalText.percent(row.tried().gain()))
+                .optionalText("effect", rows, row -> row.tried() == null ? "" : effect(row.tried()))
+                .optionalText(
+                        "caveat",
+                        rows,
+                        row -> row.arm() == null ? "" : runs.marks(row.arm().cell()));
+    }
+
+    private String cell(@Nullable Estimate value) {
+        return EstimateText.of(value)
+                + (value == null
+                        ? ""
+                        : ReportNumbers.coverage(value.runs(), diagnosis.seeds().count()));
+    }
+
+    private List<String> legend(List<Row> rows) {
+        List<String> lines = new ArrayList<>(List.of(
+                "gain: how much " + (diagnosis.goal().isMaximized() ? "higher" : "lower") + " the " + goal.text()
+                        + " is than in the unchanged scenario, paired by seed",
+                "an effect requires p < 0.05 (Holm-corrected) and a gain or loss of at least 1 %"));
+        lines.addAll(EstimateText.legend(rows.stream()
+                .flatMap(row -> Stream.of(
+                        row.value(),
+                        row.throughput(),
+                        row.tried() == null ? null : row.tried().gain()))
+                .filter(Objects::nonNull)
+                .toList()));
+        return lines;
     }
 
     private static String effect(Tried tried) {
         return switch (tried.effect()) {
             case HELPED -> "helped";
-            case NOTHING -> "no effect";
+            case NOTHING -> "no effect shown";
             case WORSE -> tried.reason().isEmpty() ? "made it worse" : tried.reason();
             case REFUSED -> "rejected: " + tried.reason();
             case NOT_COMPARED -> "could not be compared";
@@ -144,7 +244,8 @@ public final class DiagnosisReport {
         if (limit.isEmpty()) {
             verdict.add(
                     diagnosis.isConclusive()
-                            ? "nothing that was tried limits " + goal.name() + " by 5 % or more"
+                            ? "nothing that was tried limits "
+                                    + diagnosis.goal().name() + " by 5 % or more"
                             : diagnosis.tried().isEmpty() ? "nothing could be tried" : "no limit was identified");
             return verdict;
         }
@@ -153,11 +254,7 @@ public final class DiagnosisReport {
         diagnosis
                 .advice()
                 .ifPresent(change -> verdict.add("best change: "
-                        + ShellWords.join(change.proposal().assignments().stream()
-                                .flatMap(assignment ->
-                                        isCommandLine ? Stream.of("--set", assignment) : Stream.of(assignment))
-                                .toList())
-                        + " gains " + unsigned(change)));
+                        + GoalText.change(change.proposal().assignments(), hints) + " " + gain(change)));
         diagnosis
                 .whatIf()
                 .filter(whatIf -> !whatIf.equals(most))
@@ -166,11 +263,11 @@ public final class DiagnosisReport {
     }
 
     private static String sentence(Tried tried) {
-        return tried.limit() + "; " + tried.proposal().text() + " gains " + unsigned(tried);
+        return tried.limit() + "; " + tried.proposal().text() + " " + gain(tried);
     }
 
-    private static String unsigned(Tried tried) {
-        return ReportNumbers.gain(tried.gain()).replaceFirst("^(above )?[+]", "$1");
+    private static String gain(Tried tried) {
+        return GoalText.gain(Objects.requireNonNull(tried.gain()));
     }
 
     private Chart chart() {
@@ -185,7 +282,7 @@ public final class DiagnosisReport {
         }
         return Chart.of(
                 "Gain per change, with paired 95 % confidence intervals",
-                ChartAxis.linear("gain in " + diagnosis.goal().name(), "%"),
+                ChartAxis.linear("gain in " + goal.text(), "%"),
                 ChartAxis.categories("", names),
                 List.of(new Series("gain", Form.POINTS, gains)));
     }

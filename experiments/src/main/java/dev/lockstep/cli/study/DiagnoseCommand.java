@@ -8,12 +8,9 @@ import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
-import dev.lockstep.report.DiagnosisOutput;
-import dev.lockstep.runner.SweepTask;
-import dev.lockstep.scenario.ConsoleProgress;
+import dev.lockstep.runner.DiagnosisTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.SweepExecution;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -64,18 +61,8 @@ public final class DiagnoseCommand extends Subcommand {
     @Override
     protected int execute() {
         Scenario changed = changes.changed(scenario);
-        int runsAtOnce = workers.count();
-
-        BottleneckAnalysis analysis = observe(changed, runsAtOnce);
-        SweepExecution execution = analysis.prepare(runsAtOnce);
-        DiagnosisOutput output = new DiagnosisOutput(analysis, execution, true);
-        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
-    }
-
-    private BottleneckAnalysis observe(Scenario changed, int runsAtOnce) {
-        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
-            return BottleneckAnalysis.observe(
-                    changed, Seeds.parse(seeds), goal == null ? null : goal.of(changed), runsAtOnce, progress);
-        }
+        DiagnosisTask task =
+                new DiagnosisTask(changed, Seeds.parse(seeds), goal == null ? null : goal.of(changed), workers.count());
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 }

@@ -277,12 +277,27 @@ class TuneCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("diagnose   scenario ")
+                .startsWith("narrow: raft, 3 nodes, ")
+                .containsPattern("\\nunchanged scenario: throughput \\d+.* op/s\\n")
+                .containsPattern("─\\n unchanged scenario +\\d+")
                 .containsPattern("! window: 9\\d\\.\\d % of batches were delayed")
                 .containsPattern("limit: (window|batch size); options.replication")
                 .containsPattern("best change: --set options.replication")
                 .contains("all checks held in all runs");
-        assertThat(Files.readString(report)).startsWith("# diagnose narrow\n").contains("Changes tried");
+        assertThat(Files.readString(report))
+                .startsWith("# Diagnosis of narrow\n")
+                .containsSubsequence("| unchanged scenario", "## Evidence");
+    }
+
+    @Test
+    void aDiagnosisOfLatencyAlsoStatesTheThroughputAndOmitsTheNotesOfRejectedRemedies() {
+        Output output = run("diagnose", "--seeds=1..2", "--minimize=latency.p99", "--summary");
+
+        assertThat(output.out)
+                .containsPattern("unchanged scenario: throughput \\d.* op/s, p99 latency \\d.* ms\\n")
+                .contains("lowers availability")
+                .doesNotContainPattern("note: .*twice as many");
+        assertThat(output.out.lines()).allMatch(line -> line.length() <= 100);
     }
 
     @Test

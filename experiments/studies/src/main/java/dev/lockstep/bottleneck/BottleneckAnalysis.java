@@ -4,6 +4,7 @@ import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.PairedComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -122,6 +123,19 @@ public final class BottleneckAnalysis implements SweepSink {
      */
     public static BottleneckAnalysis observe(
             Scenario scenario, Seeds seeds, @Nullable Goal goal, int workers, ProgressListener progress) {
+        List<SweepRun> runs = new ArrayList<>();
+        AtomicLong events = new AtomicLong();
+        prepareObservation(scenario, seeds, goal, workers).run(run -> {
+            runs.add(run);
+            progress.reached(
+                    runs.size(), seeds.count(), events.addAndGet(run.result().events()));
+        });
+        return of(scenario, seeds, goal, runs);
+    }
+
+    /** Validates the arguments of {@link #observe}, and returns the execution of its runs. */
+    @Internal
+    public static SweepExecution prepareObservation(Scenario scenario, Seeds seeds, @Nullable Goal goal, int workers) {
         if (seeds.count() < 2) {
             throw new InvalidInputException("--seeds " + seeds.text()
                     + " must be at least two seeds: a confidence interval requires two pairs of runs");
@@ -129,17 +143,14 @@ public final class BottleneckAnalysis implements SweepSink {
         if (goal != null) {
             figure(goal);
         }
-        List<RunResult> runs = new ArrayList<>();
-        AtomicLong events = new AtomicLong();
-        new Arms().add(ORIGINAL, scenario).prepare(seeds, workers).run(run -> {
-            if (run.result().held()) {
-                runs.add(run.result());
-            }
-            progress.reached(
-                    run.index() + 1L,
-                    seeds.count(),
-                    events.addAndGet(run.result().events()));
-        });
+        return new Arms().add(ORIGINAL, scenario).prepare(seeds, workers);
+    }
+
+    /** Applies the rules to the runs of {@link #prepareObservation}. */
+    @Internal
+    public static BottleneckAnalysis of(Scenario scenario, Seeds seeds, @Nullable Goal goal, List<SweepRun> all) {
+        List<RunResult> runs =
+                all.stream().map(SweepRun::result).filter(RunResult::held).toList();
         ObservedRuns observed = new ObservedRuns(scenario, runs);
         Goal effectiveGoal = goal == null ? defaultGoal(observed) : goal;
         return new BottleneckAnalysis(

@@ -1,0 +1,81 @@
+package dev.lockstep.report;
+
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ShellWords;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
+import dev.lockstep.threshold.ThresholdMeasure;
+import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.Hints;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The wording that diagnosis and tuning share: values with their units, gains, and changes. */
+final class GoalText {
+
+    static final String UNCHANGED = "unchanged scenario";
+    static final String GAIN = "gain (%)";
+    static final double PERCENT = 100;
+
+    private GoalText() {}
+
+    /** Returns the goal as an instruction, such as {@code maximize throughput}. */
+    static String of(Goal goal) {
+        return (goal.isMaximized() ? "maximize " : "minimize ") + goal.name();
+    }
+
+    static MetricLabel label(Goal goal, Scenario scenario) {
+        ThresholdMeasure measure = goal.measure();
+        return measure == null
+                ? new MetricLabel("highest passing rate", "op/s")
+                : MetricLabel.of(MetricRegistry.of(scenario), measure.figure());
+    }
+
+    /** Formats a value for a sentence, which has no legend. */
+    static String value(@Nullable Estimate value, String unit) {
+        return value == null ? "not measured" : inSentence(value, 1, unit);
+    }
+
+    /** Formats a relative gain for a sentence, such as {@code gains 12.3 ± 0.4 %}. */
+    static String gain(Estimate gain) {
+        return (gain.mean() >= 0 ? "gains " : "loses ")
+                + inSentence(inPermille(gain), PERCENT, "%").replaceFirst("^-", "");
+    }
+
+    /** Formats a relative gain for the column {@link #GAIN}. */
+    static String percent(@Nullable Estimate gain) {
+        return EstimateText.of(gain == null ? null : inPermille(gain), PERCENT);
+    }
+
+    /** Paired runs can resolve far less than 0.1 %, which no decision depends on. */
+    private static Estimate inPermille(Estimate gain) {
+        Double halfWidth = gain.halfWidth();
+        return new Estimate(
+                        gain.runs(),
+                        inPermille(gain.mean()),
+                        null,
+                        halfWidth == null ? null : (Double) inPermille(halfWidth))
+                .marked(gain.bound(), gain.unreliable());
+    }
+
+    private static double inPermille(double fraction) {
+        return Math.rint(1000 * fraction) / 1000;
+    }
+
+    private static String inSentence(Estimate estimate, double scale, String unit) {
+        String number = EstimateText.of(estimate.marked(estimate.bound(), null), scale);
+        return (number + " " + unit).strip() + estimate.intervalMark();
+    }
+
+    /** Returns assignments as the options of a command, or alone for Java. */
+    static String change(List<String> assignments, Hints hints) {
+        return hints.of(
+                ShellWords.join(assignments.stream()
+                        .flatMap(assignment -> Stream.of("--set", assignment))
+                        .toList()),
+                ShellWords.join(assignments));
+    }
+}
