@@ -209,13 +209,6 @@ public final class CommandSession {
         messages().flush();
     }
 
-    /** Like {@link #notes}, for a command whose result has the notes of its runs. Text output does not repeat them. */
-    public void studies(List<Scenario> scenarios) {
-        scenarios.forEach(this::runs);
-        (isJson() ? SweepLines.notes(scenarios) : SweepLines.differences(scenarios)).forEach(messages()::println);
-        messages().flush();
-    }
-
     /** Prints the result in the requested format. */
     public void print(Supplier<?> asJson, Consumer<PrintStream> asText) {
         if (isJson()) {

@@ -97,7 +97,9 @@ class SearchesTest {
                 ECHO.tuning().over("options.breakAfter", List.of(0, 5)).maximize(THROUGHPUT);
 
         assertFailsWithCapsule(result);
-        assertThat(result.toString()).endsWith("runs of rejected settings");
+        assertThat(result.toString())
+                .contains("a check failed only with rejected settings")
+                .containsPattern("\nA CHECK FAILED in \\d+ of \\d+ runs$");
         assertThat(result.settings()).isEmpty();
         assertThat(result.after()).isEqualTo(result.before());
         result.report(directory.resolve("tune.html"));
@@ -190,7 +192,7 @@ class SearchesTest {
     }
 
     private void assertFailsWithCapsule(StudyResult<?> result) {
-        assertThat(errors.toString(UTF_8)).contains("lockstep: A CHECK FAILED", "capsule-");
+        assertThat(errors.toString(UTF_8)).containsPattern("lockstep: (tune|diagnose) \\S+: A CHECK FAILED .*capsule-");
         assertThatThrownBy(result::assertPassed)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("A CHECK FAILED")
@@ -213,7 +215,7 @@ class SearchesTest {
         return experiment.seeds(6, 10).run().estimate(THROUGHPUT).mean();
     }
 
-    /** Returns the output of a command, without the option that Java output omits. */
+    /** Returns the output of a command, in the wording of Java. */
     private List<String> command(int exitCode, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--history=none");
@@ -221,7 +223,9 @@ class SearchesTest {
         return Summary.linesOf(out -> assertThat(Lockstep.execute(all.toArray(String[]::new), out, System.err))
                         .isEqualTo(exitCode))
                 .stream()
-                .map(line -> line.replace("--set ", ""))
+                .map(line -> line.replace("--set ", "").replace("--verbose", "print()"))
+                .map(line -> line.replace(
+                        "add these options to a command that runs the scenario", "use scenario() of this result"))
                 .toList();
     }
 }

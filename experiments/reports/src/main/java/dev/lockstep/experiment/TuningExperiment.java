@@ -2,20 +2,16 @@ package dev.lockstep.experiment;
 
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.report.TuningOutput;
-import dev.lockstep.report.UndecidedRuns;
-import dev.lockstep.scenario.ConsoleProgress;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.JavaEntryPoint;
+import dev.lockstep.runner.StudyRunner;
+import dev.lockstep.runner.TuningTask;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.tuning.Goal;
-import dev.lockstep.tuning.Tuner;
-import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -124,28 +120,22 @@ public final class TuningExperiment {
 
     private TuningResult run(Function<Scenario, Goal> goal) {
         Scenario scenario = Searches.scenario(setup);
-        TuningPlan plan = TuningPlan.forJava(
+        JavaEntryPoint entry = new JavaEntryPoint("tune");
+        TuningPlan plan = TuningPlan.of(
                 scenario,
                 goal.apply(scenario),
                 setup.thresholds,
-                TuningPlan.parseParameters(parameters, scenario.protocol(), ScenarioTree.of(scenario), false),
+                TuningPlan.parseParameters(parameters, scenario.protocol(), ScenarioTree.of(scenario), entry::hint),
                 setup.seedsOrFirst(TuningPlan.DEFAULT_SEEDS),
                 gain,
-                budget);
-        UndecidedRuns runs = new UndecidedRuns(SweepSink.NONE);
-        Tuner tuner = new Tuner(plan, setup.workers(), new ConsoleProgress("tune " + scenario.name()), runs);
-        if (samples != null) {
-            tuner.sampling(samples);
-        }
-        Tuning tuning = tuner.run();
-        Path capsules = Searches.capsules("tune", scenario, tuner.failedSettings() + " " + tuning.setting());
-        TuningOutput output =
-                new TuningOutput(tuning, tuner, runs, capsules, file -> Searches.replay(scenario, file), false);
-        if (Thread.currentThread().isInterrupted()) {
-            output.printFailures(System.err);
-            throw new CancellationException("tuning was interrupted");
-        }
-        output.requireStarted();
-        return Searches.reported(new TuningResult(tuning, output, runs.checks()));
+                budget,
+                entry::hint);
+        TuningTask task = new TuningTask(plan, ScenarioTree.of(plan.scenario()), setup.workers(), tuner -> {
+            if (samples != null) {
+                tuner.sampling(samples);
+            }
+        });
+        Outcome outcome = StudyRunner.run(task, entry);
+        return new TuningResult(task.requireResult(entry::hint), outcome);
     }
 }

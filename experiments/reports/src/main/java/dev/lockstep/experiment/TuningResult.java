@@ -1,17 +1,11 @@
 package dev.lockstep.experiment;
 
-import dev.lockstep.page.Page;
-import dev.lockstep.report.Summary;
-import dev.lockstep.report.TuningOutput;
-import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.Verification;
-import java.io.PrintStream;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -22,19 +16,18 @@ import org.jspecify.annotations.Nullable;
  * estimates come from held-out seeds, because a search favours settings that were lucky with its own.
  *
  * <p>The accessors throw an {@link AssertionError} if a check failed in the unchanged scenario or with the best setting. All but
- * {@link #before} also do if that setting crosses a threshold. {@link #assertPassed} further requires that the runs of rejected
- * settings passed their checks. It does not require an improvement.
+ * {@link #before} also do if that setting crosses a threshold. {@link #assertPassed} further requires that no check failed
+ * with a rejected setting, and that none is undecided in the unchanged scenario or with the best setting. It does not
+ * require an improvement.
  */
 public final class TuningResult extends StudyResult<TuningResult> {
 
     private final Tuning tuning;
-    private final TuningOutput output;
-    private final CheckSummary checks;
+    private final Outcome outcome;
 
-    TuningResult(Tuning tuning, TuningOutput output, CheckSummary checks) {
+    TuningResult(Tuning tuning, Outcome outcome) {
         this.tuning = tuning;
-        this.output = output;
-        this.checks = checks;
+        this.outcome = outcome;
     }
 
     /** Returns the scenario with the best setting applied, and with the load under which it ran. */
@@ -86,36 +79,8 @@ public final class TuningResult extends StudyResult<TuningResult> {
     }
 
     @Override
-    void printHeading(PrintStream out) {
-        out.println(TuningOutput.heading(tuning.plan()));
-    }
-
-    @Override
-    Summary summary() {
-        return output.summary();
-    }
-
-    @Override
-    void printDetails(PrintStream out) {
-        output.print(out);
-    }
-
-    @Override
-    Page page(String command) {
-        return output.page(command);
-    }
-
-    @Override
-    Collection<Integer> runtimeRevisions() {
-        return List.of(tuning.plan().scenario().effectiveRevision());
-    }
-
-    @Override
-    Optional<String> whyNotPassed() {
-        boolean hasPassed = tuning.failures().isEmpty()
-                && tuning.keepsBounds()
-                && checks.runs().passed() == checks.runs().total();
-        return hasPassed ? Optional.empty() : Optional.of(Searches.explanation(this));
+    Outcome outcome() {
+        return outcome;
     }
 
     private Tuning feasible() {
@@ -125,7 +90,7 @@ public final class TuningResult extends StudyResult<TuningResult> {
 
     private void require(boolean isSound) {
         if (!isSound) {
-            throw new AssertionError(Searches.explanation(this));
+            throw new AssertionError(outcome.explanation());
         }
     }
 

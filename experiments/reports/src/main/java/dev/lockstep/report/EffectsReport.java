@@ -7,6 +7,7 @@ import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
 import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.Hints;
 import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.ParameterEffects.Accuracy;
 import dev.lockstep.tuning.ParameterEffects.Effect;
@@ -26,10 +27,12 @@ final class EffectsReport {
 
     private final ParameterEffects effects;
     private final Goal goal;
+    private final Hints hints;
 
-    EffectsReport(ParameterEffects effects, Goal goal) {
+    EffectsReport(ParameterEffects effects, Goal goal, Hints hints) {
         this.effects = effects;
         this.goal = goal;
+        this.hints = hints;
     }
 
     void addTo(Report report) {
@@ -52,15 +55,16 @@ final class EffectsReport {
                 "fractions of the variance over the whole ranges, with all values that the search can try equally"
                         + " likely;\nnear the best setting, other parameters may matter";
             case POOR_FIT ->
-                unranked + "the model predicts poorly, with R² below " + ParameterEffects.MIN_R_SQUARED
-                        + "; try more --samples, longer runs or narrower ranges";
+                unranked + "the model predicts poorly, with R² below " + ParameterEffects.MIN_R_SQUARED + "; try more "
+                        + hints.of("--samples", "samples") + ", longer runs or narrower ranges";
             case CONSTANT -> unranked + "all " + sample.measured() + " sampled settings have the same " + goal.name();
             case NEARLY_CONSTANT ->
                 unranked + goal.name() + " barely varies: with the same seeds, settings differ by at most 1 %";
             case MOSTLY_MISSING -> unranked + "most sampled settings have no result; try narrower ranges";
             case TOO_FEW_RUNS ->
                 unranked + "testing a model takes " + sample.required() + " sampled settings with a result, not "
-                        + sample.measured() + "; raise " + (sample.isCutOff() ? "--budget" : "--samples");
+                        + sample.measured() + "; raise " + hints.of("--", "the ")
+                        + (sample.isCutOff() ? "budget" : "samples");
             case TOO_FEW_SETTINGS -> unranked + "there are too few settings to test a model; sweep can run them all";
             case ONE_PARAMETER -> unranked + "there is only one";
             case NOT_FITTED -> unranked + "the search did not finish";

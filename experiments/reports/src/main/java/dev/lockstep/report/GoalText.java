@@ -36,13 +36,16 @@ final class GoalText {
 
     /** Formats a value for a sentence, which has no legend. */
     static String value(@Nullable Estimate value, String unit) {
-        return value == null ? "not measured" : inSentence(value, 1, unit);
+        if (value == null) {
+            return "not measured";
+        }
+        return (EstimateText.of(value.marked(value.bound(), null)) + " " + unit).strip() + value.intervalMark();
     }
 
-    /** Formats a relative gain for a sentence, such as {@code gains 12.3 ± 0.4 %}. */
+    /** Formats a relative gain for a sentence, such as {@code gains 12.3 % ± 0.4 %}. */
     static String gain(Estimate gain) {
         return (gain.mean() >= 0 ? "gains " : "loses ")
-                + inSentence(inPermille(gain), PERCENT, "%").replaceFirst("^-", "");
+                + EstimateText.spelledOut(inPermille(gain), PERCENT, " %").replaceFirst("^-", "");
     }
 
     /** Formats a relative gain for the column {@link #GAIN}. */
@@ -63,11 +66,6 @@ final class GoalText {
 
     private static double inPermille(double fraction) {
         return Math.rint(1000 * fraction) / 1000;
-    }
-
-    private static String inSentence(Estimate estimate, double scale, String unit) {
-        String number = EstimateText.of(estimate.marked(estimate.bound(), null), scale);
-        return (number + " " + unit).strip() + estimate.intervalMark();
     }
 
     /** Returns assignments as the options of a command, or alone for Java. */

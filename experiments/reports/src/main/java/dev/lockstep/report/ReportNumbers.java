@@ -2,14 +2,10 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.protocol.LowerBound;
-import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
-import org.jspecify.annotations.Nullable;
 
 /** Number formats of reports. */
 final class ReportNumbers {
-
-    private static final double PERCENT = 100;
 
     /** The placeholder for an absent value. */
     static final String NONE = EstimateText.NONE;
@@ -55,10 +51,5 @@ final class ReportNumbers {
 
     static String counted(long count, String noun) {
         return NumberFormats.counted(count, noun);
-    }
-
-    /** Formats a signed percentage as mean ± half-width of the interval; empty for null. */
-    static String gain(@Nullable Estimate gain) {
-        return gain == null ? "" : EstimateText.signed(gain, PERCENT, " %");
     }
 }

@@ -1,25 +1,36 @@
 package dev.lockstep.report;
 
+import static dev.lockstep.report.GoalText.PERCENT;
 import static dev.lockstep.tuning.Verdict.KEPT;
 import static dev.lockstep.tuning.Verdict.REVERTED;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.DefaultRate;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.Hints;
 import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Step;
+import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
+import dev.lockstep.tuning.TuningPlan;
 import dev.lockstep.tuning.Verification;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -29,104 +40,223 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report on a parameter tuning search. */
 public final class TuningReport {
 
-    /** The legend for the table of steps. */
-    private static final String LEGEND = """
-            gain: relative to the best setting so far, mean ± 95 % confidence interval, paired by seed;
-            attempt i after the last accepted step requires p < 0.05 / (i (i + 1)), so the overall level is 5 %""";
+    /** With more steps, the summary has only those that were kept, so that the answer stays on the screen. */
+    private static final int MAX_STEPS = 8;
 
-    private static final double PERCENT = 100;
     private static final int CHANGE_WIDTH = 72;
 
     private final Tuning tuning;
     private final Goal goal;
-    private final @Nullable ParameterEffects effects;
-    private final boolean isCommandLine;
+    private final MetricLabel label;
+    private final Hints hints;
 
-    /** Creates a report on the search alone. */
     public TuningReport(Tuning tuning) {
-        this(tuning, null);
+        this(tuning, Hints.OPTIONS);
     }
 
-    /** Creates a report that also says which parameters matter, unless {@code effects} is null. */
-    public TuningReport(Tuning tuning, @Nullable ParameterEffects effects) {
-        this(tuning, effects, true);
-    }
-
-    TuningReport(Tuning tuning, @Nullable ParameterEffects effects, boolean isCommandLine) {
-        this.isCommandLine = isCommandLine;
-        this.tuning = tuning;
-        this.effects = effects;
-        this.goal = tuning.plan().goal();
-    }
-
-    /** Returns the verdict, the best setting and its gain, and why the search ended if it was cut short. */
     @Internal
-    public Summary summary() {
-        Summary summary = new Summary();
-        rejectedFailures().ifPresent(summary::verdict);
-        summary.verdict(banner());
-        if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
-            summary.verdict(new Verdict(Tone.WARNING, ending()));
-        }
-        return summary.results(tuning.hasFound() ? List.of(setting()) : List.of())
-                .results(verdict())
-                .results(loadNote())
-                .results(tuning.ending() == Tuning.Ending.BUDGET ? List.of(ending()) : List.of());
+    public TuningReport(Tuning tuning, Hints hints) {
+        this.tuning = tuning;
+        this.hints = hints;
+        this.goal = tuning.plan().goal();
+        this.label = GoalText.label(goal, tuning.plan().scenario());
     }
 
-    /** Prints the steps of the search, the best setting and its gain. */
+    /** Returns the line that announces a search. */
+    @Internal
+    public static String setUp(TuningPlan plan) {
+        Function<Scenario, String> load =
+                plan.goal().measure() == null ? scenario -> "a search for the highest load" : SetUpText::load;
+        return SetUpText.of(plan.scenario().name(), List.of(plan.scenario()), load, plan.seeds())
+                + "; " + GoalText.of(plan.goal())
+                + (plan.bounds().isEmpty() ? "" : " subject to " + String.join(", ", plan.bounds()));
+    }
+
+    /** Prints the best setting, its gain, and the steps of the search. */
     public void print(PrintStream out) {
-        content().print(out);
+        outcome().print(out);
     }
 
-    Report content() {
-        Report report = new Report(Report.RESULT, EffectsReport.HEADING)
-                .banner(banner())
-                .section("Search");
-        rejectedFailures().ifPresent(report::banner);
+    /** Returns the outcome of a search whose runs are not known. */
+    Outcome outcome() {
+        Outcome outcome = outcome(List.of(), null, step -> "");
+        if (!tuning.failures().isEmpty()) {
+            outcome.summary()
+                    .verdict(Verdicts.failed(
+                            "in " + NumberFormats.counted(tuning.failures().size(), "run")));
+        }
+        return outcome;
+    }
+
+    /** Returns the outcome of a finished tuner. The rows of the log begin with the unchanged scenario and the result. */
+    @Internal
+    public Outcome outcome(Tuner tuner, List<Cell> rows, RunLog log) {
+        RunLogReport runs = new RunLogReport(log);
+        int last = kept().stream().mapToInt(Step::number).max().orElse(0);
+        Outcome outcome = outcome(
+                tuner.limitingBounds(tuning.setting()),
+                tuner.effects(),
+                step -> step == 0 || (step == last && tuning.hasFound())
+                        ? runs.marks(rows.get(Math.min(step, 1)))
+                        : "");
+        List<Fact> facts = new ArrayList<>();
+        log.saved().entrySet().stream()
+                .skip(1)
+                .forEach(saved -> facts.add(new Fact(
+                        "also saved",
+                        saved.getValue() + ": "
+                                + log.name(saved.getKey().cell(), saved.getKey().seed()))));
+        facts.add(new Fact("runs", tuner.runs() + ", including any probes, sample and validation"));
+        outcome.details().gap().cost(new Facts(facts));
+        return outcome;
+    }
+
+    private Outcome outcome(List<String> limits, @Nullable ParameterEffects effects, IntFunction<String> marks) {
+        Outcome outcome = new Outcome("Tuning of " + tuning.plan().scenario().name(), details(effects))
+                .json(() -> toJson(effects));
+        addVerdicts(outcome);
+        if (tuning.start() != null) {
+            List<Step> shown = hasManySteps() ? kept() : tuning.steps();
+            List<Integer> numbers = Stream.concat(Stream.of(0), shown.stream().map(Step::number))
+                    .toList();
+            outcome.summary()
+                    .answer(new Facts(facts(limits)))
+                    .answer(table(shown, true).optionalText("caveat", numbers, marks::apply))
+                    .answer(legend(shown));
+        }
+        DefaultRate.sharedIn(tuning.plan().scenario())
+                .ifPresent(rate -> outcome.summary().notes(List.of("note: " + rate.sharedNote())));
+        return outcome;
+    }
+
+    private void addVerdicts(Outcome outcome) {
+        if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
+            outcome.interrupted(ending());
+        } else if (tuning.start() == null && tuning.held()) {
+            outcome.undecided("nothing was checked, because " + ending());
+        }
+        if (tuning.held() && !tuning.failures().isEmpty()) {
+            outcome.toleratingFailures()
+                    .undecided("a check failed only with rejected settings, but the result may share the bug");
+        }
+        Verification heldOut = tuning.verification();
+        if (!tuning.keepsBounds()) {
+            outcome.summary().verdict(new Verdict(Tone.BAD, unmetBounds()));
+        } else if (tuning.held()
+                && heldOut != null
+                && !heldOut.isConfirmed()
+                && tuning.startCrossed().isEmpty()) {
+            outcome.summary()
+                    .verdict(new Verdict(Tone.WARNING, "a setting was found, but these seeds cannot confirm its gain"));
+        }
+    }
+
+    private String unmetBounds() {
+        Verification heldOut = tuning.verification();
+        List<String> crossed = tuning.crossed().isEmpty() && heldOut != null ? heldOut.crossed() : tuning.crossed();
+        return "no setting was found that meets " + String.join(", ", crossed) + " with all seeds";
+    }
+
+    /** Returns the best setting, the values before and after, and the thresholds that decided. */
+    private List<Fact> facts(List<String> limits) {
+        List<Fact> facts = new ArrayList<>();
+        boolean isUsable = tuning.held() && tuning.keepsBounds();
+        if (tuning.hasFound()) {
+            facts.add(new Fact(
+                    isUsable ? "setting" : "best tried",
+                    GoalText.change(tuning.standaloneSetting().assignments(), hints)));
+            Verification heldOut = tuning.verification();
+            facts.add(new Fact("result", heldOut == null ? searched("\n") : verified(heldOut, "\n")));
+        } else if (isUsable) {
+            facts.add(new Fact("unchanged", label.text() + " " + value(tuning.start())));
+            facts.add(new Fact("result", noGain()));
+        }
+        if (isUsable) {
+            facts.addAll(thresholds(limits));
+        }
+        if (isUsable && tuning.hasFound()) {
+            facts.add(new Fact(
+                    "to apply",
+                    hints.of(
+                            "add these options to a command that runs the scenario", "use scenario() of this result")));
+        }
+        if (tuning.ending() == Tuning.Ending.BUDGET) {
+            facts.add(new Fact("budget", ending()));
+        }
+        return facts;
+    }
+
+    private List<Fact> thresholds(List<String> limits) {
+        List<Fact> facts = new ArrayList<>();
+        List<String> repaired = tuning.startCrossed();
+        if (!repaired.isEmpty()) {
+            facts.add(new Fact(
+                    "decided by",
+                    String.join(", ", repaired) + ": crossed by the unchanged scenario, and met with this setting"));
+        }
+        List<String> others =
+                limits.stream().filter(bound -> !repaired.contains(bound)).toList();
+        if (!others.isEmpty()) {
+            facts.add(new Fact(
+                    "limited by",
+                    String.join(", ", others) + ": crossed "
+                            + (goal.measure() == null
+                                    ? "at the next higher rate"
+                                    : "by settings with a better result")));
+        }
+        return facts;
+    }
+
+    private Report details(@Nullable ParameterEffects effects) {
+        Report details = new Report(Report.RESULT, EffectsReport.HEADING);
+        String yaml = tuning.standaloneSetting().yaml();
+        if (!yaml.isEmpty()) {
+            details.prose("The setting in a scenario file:")
+                    .textOnly(yaml.indent(2).lines().toList());
+            details.pageOnly(() -> new Preformatted("yaml", yaml));
+        }
         Estimate start = tuning.start();
         if (start != null) {
-            report.pageOnly(() -> chart(start));
+            details.section("Search").pageOnly(() -> chart(start));
+            if (hasManySteps()) {
+                details.table(table(
+                        tuning.steps().stream()
+                                .filter(step -> step.verdict() != KEPT)
+                                .toList(),
+                        false));
+            }
+            details.gap()
+                    .prose(
+                            "attempt i after the last kept step requires p < 0.05 / (i (i + 1)), so the overall level is 5 %");
         }
-        report.table(journal()).gap().prose(LEGEND, ending());
+        if (tuning.ending() == Tuning.Ending.NOTHING_GAINS || tuning.ending() == Tuning.Ending.FAILED) {
+            details.prose(ending());
+        }
         if (effects != null && start != null) {
-            new EffectsReport(effects, goal).addTo(report);
+            new EffectsReport(effects, goal, hints).addTo(details);
         }
-        report.section(Report.RESULT);
-        loadNote().forEach(note -> report.gap().prose(note));
-        String yaml = tuning.standaloneSetting().yaml();
-        if (tuning.hasFound()) {
-            report.gap().prose(setting());
-            report.textOnly(yaml.indent(2).lines().toList());
-        }
-        if (!yaml.isEmpty()) {
-            report.pageOnly(() -> new Preformatted("yaml", yaml));
-        }
-        return report.gap().findings(verdict());
-    }
-
-    private List<String> loadNote() {
-        return DefaultRate.sharedIn(tuning.plan().scenario()).map(rate -> "note: " + rate.sharedNote()).stream()
-                .toList();
-    }
-
-    private String setting() {
-        String separator = isCommandLine ? " --set " : " ";
-        return "setting" + separator
-                + String.join(separator, tuning.standaloneSetting().assignments());
+        return details.scenario("The scenario before tuning:", tuning.plan().scenario());
     }
 
     /** Returns the report as the fields of a JSON object. */
     public Map<String, Object> toJson() {
+        return toJson(null);
+    }
+
+    private Map<String, Object> toJson(@Nullable ParameterEffects effects) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("scenario", tuning.plan().scenario().name());
-        json.put("goal", (goal.isMaximized() ? "maximize " : "minimize ") + goal.name());
+        json.put("goal", GoalText.of(goal));
         json.put("bounds", tuning.plan().bounds());
         json.put(
                 "over",
@@ -151,41 +281,60 @@ public final class TuningReport {
         return json;
     }
 
-    /** Returns a row for each step of the search. */
-    private TextTable journal() {
+    private boolean hasManySteps() {
+        return tuning.steps().size() > MAX_STEPS;
+    }
+
+    private List<Step> kept() {
+        return tuning.steps().stream().filter(step -> step.verdict() == KEPT).toList();
+    }
+
+    private TextTable table(List<Step> steps, boolean hasStart) {
         TextTable table = new TextTable()
                 .figures("step")
                 .text("change", CHANGE_WIDTH)
-                .figures(goal.name())
-                .figures("gain")
-                .text("verdict", "reason");
-        table.row("0", "unchanged scenario", value(tuning.start()), "", "", startNote());
-        for (Step step : tuning.steps()) {
+                .keyed()
+                .figures(label.title(), GoalText.GAIN)
+                .text("verdict");
+        if (hasStart) {
+            String crossed =
+                    tuning.startCrossed().isEmpty() ? "" : "crosses " + String.join(", ", tuning.startCrossed());
+            table.row("0", GoalText.UNCHANGED, EstimateText.of(tuning.start()), "", crossed);
+        }
+        for (Step step : steps) {
             table.row(
                     Integer.toString(step.number()),
                     step.path() + " " + step.from() + " -> " + step.to(),
-                    value(step.value()),
-                    ReportNumbers.gain(step.gain()),
-                    step.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    step.reason());
+                    EstimateText.of(step.value()),
+                    GoalText.percent(step.gain()),
+                    step.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + step.reason());
         }
         return table;
     }
 
-    private String startNote() {
-        return tuning.startCrossed().isEmpty() ? "" : "violates " + String.join(", ", tuning.startCrossed());
+    private List<String> legend(List<Step> shown) {
+        List<String> lines = new ArrayList<>();
+        if (hasManySteps()) {
+            lines.add("the details list the " + (tuning.steps().size() - shown.size()) + " steps that were not kept");
+        }
+        lines.add("the table has the search seeds; a gain is over the last kept step, paired by seed");
+        lines.addAll(EstimateText.legend(Stream.concat(
+                        Stream.of(tuning.start()),
+                        tuning.steps().stream().flatMap(step -> Stream.of(step.value(), step.gain())))
+                .filter(Objects::nonNull)
+                .toList()));
+        return lines;
     }
 
     /** Explains why the search ended. */
     private String ending() {
+        String steps = NumberFormats.counted(tuning.steps().size(), "step");
         return switch (tuning.ending()) {
-            case NOTHING_GAINS ->
-                "the search ended after " + tuning.steps().size() + " steps: no parameter change improves the result";
+            case NOTHING_GAINS -> "the search ended after " + steps + ": no parameter change improves the result";
             case BUDGET ->
-                "the search ended after " + tuning.steps().size() + " steps: its budget of "
+                "the search ended after " + steps + ": its budget of "
                         + DurationText.format(tuning.plan().budget()) + " is exhausted, so a better setting may exist";
-            case INTERRUPTED ->
-                "the search was interrupted after " + tuning.steps().size() + " steps";
+            case INTERRUPTED -> "the search was interrupted after " + steps;
             case FAILED -> "the search did not start, because a check fails in the unchanged scenario";
         };
     }
@@ -193,18 +342,20 @@ public final class TuningReport {
     /** Returns the conclusion as sentences. */
     private List<String> verdict() {
         if (!tuning.crossed().isEmpty()) {
-            return List.of(
-                    "no setting was found that meets " + String.join(", ", tuning.crossed()) + " with all seeds");
+            return List.of(unmetBounds());
         } else if (tuning.start() == null) {
             return List.of();
         } else if (!tuning.hasFound()) {
             Estimate.Unreliable doubt = tuning.start().unreliable();
             return doubt == null ? List.of(noGain()) : List.of(noGain(), "unreliable: " + doubt.explanation());
         }
-        String search = "on the search seeds, " + tuning.plan().seeds().text() + ": "
-                + sentence(tuning.start(), tuning.found(), tuning.gain());
         Verification verification = tuning.verification();
-        return verification == null ? List.of(search) : List.of(search, verified(verification));
+        return verification == null ? List.of(searched(", ")) : List.of(searched(", "), verified(verification, ", "));
+    }
+
+    private String searched(String separator) {
+        return "on the search seeds, " + tuning.plan().seeds().text() + ": "
+                + sentence(tuning.start(), tuning.found(), tuning.gain(), separator);
     }
 
     /** Describes a search without a significant gain, including its best attempt. */
@@ -215,14 +366,14 @@ public final class TuningReport {
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
                 + percent(tuning.plan().leastGain())
                 + " or more with statistical significance and no loss of availability";
-        return best.map(step -> tried + "; the best of them, " + step.assignments() + ", gives "
-                        + ReportNumbers.gain(step.gain()))
+        return best.map(step -> tried + "; the best of them, " + step.assignments() + ", "
+                        + GoalText.gain(Objects.requireNonNull(step.gain())))
                 .orElse(tried);
     }
 
-    private String verified(Verification verification) {
+    private String verified(Verification verification, String separator) {
         String text = "on held-out seeds, " + verification.seeds() + ": "
-                + sentence(verification.start(), verification.found(), verification.gain());
+                + sentence(verification.start(), verification.found(), verification.gain(), separator);
         if (!verification.crossed().isEmpty()) {
             return text + "; BREAKS " + String.join(", ", verification.crossed()) + " with some of them";
         }
@@ -230,7 +381,8 @@ public final class TuningReport {
         if (found != null && found.isLowerBound()) {
             return text + "; a lower bound shows no gain";
         }
-        Estimate.Unreliable doubt = doubt();
+        Estimate gain = verification.gain();
+        Estimate.Unreliable doubt = gain == null ? null : gain.unreliable();
         if (doubt != null) {
             return text + "; not tested, because " + doubt.explanation();
         }
@@ -239,24 +391,16 @@ public final class TuningReport {
                 : text;
     }
 
-    /** Returns why the interval of the final gain is unreliable, or null. */
-    private Estimate.@Nullable Unreliable doubt() {
-        Verification verification = tuning.verification();
-        Estimate gain = verification == null ? tuning.gain() : verification.gain();
-        return gain == null ? null : gain.unreliable();
-    }
-
-    private String sentence(@Nullable Estimate start, @Nullable Estimate found, @Nullable Estimate gain) {
-        String values = goal.name() + " " + value(start) + " -> " + value(found);
-        if (gain == null || (gain.isLowerBound() && gain.mean() < 0)) {
-            return values;
-        }
-        String verb = gain.mean() >= 0 ? "gains " : "loses ";
-        return values + ", " + verb + ReportNumbers.gain(gain).replaceFirst("^(above )?[+-]", "$1");
+    private String sentence(
+            @Nullable Estimate start, @Nullable Estimate found, @Nullable Estimate gain, String separator) {
+        String values = label.text() + " " + GoalText.value(start, "") + " -> " + value(found);
+        return gain == null || (gain.isLowerBound() && gain.mean() < 0)
+                ? values
+                : values + separator + GoalText.gain(gain);
     }
 
     private String value(@Nullable Estimate estimate) {
-        return estimate == null ? "" : goal.text(estimate);
+        return GoalText.value(estimate, label.unit());
     }
 
     private static double meanGain(Step step) {
@@ -265,30 +409,6 @@ public final class TuningReport {
 
     private static String percent(double share) {
         return BigDecimal.valueOf(PERCENT * share).stripTrailingZeros().toPlainString() + " %";
-    }
-
-    private Verdict banner() {
-        if (!tuning.held()) {
-            return Verdicts.failed(
-                    "in " + NumberFormats.counted(tuning.failures().size(), "run"));
-        } else if (!tuning.keepsBounds()) {
-            return new Verdict(Tone.BAD, "the bounds are not met");
-        }
-        String outcome = tuning.hasFound() ? "a better setting was found" : "nothing better was found";
-        Tone tone = tuning.hasFound() ? Tone.GOOD : Tone.PLAIN;
-        if (doubt() != null && tuning.startCrossed().isEmpty()) {
-            outcome = "a setting was found, but these seeds cannot confirm its gain";
-            tone = Tone.WARNING;
-        }
-        return new Verdict(tone, outcome);
-    }
-
-    /** Returns the verdict on failures that only rejected settings had. They may reveal a bug that the result shares. */
-    Optional<Verdict> rejectedFailures() {
-        return tuning.held() && !tuning.failures().isEmpty()
-                ? Optional.of(Verdicts.failed(
-                        "in " + ReportNumbers.counted(tuning.failures().size(), "run") + " of rejected settings"))
-                : Optional.empty();
     }
 
     private Chart chart(Estimate start) {
@@ -307,8 +427,7 @@ public final class TuningReport {
         return Chart.of(
                 "Result of each step, with 95 % confidence intervals over the seeds",
                 ChartAxis.linear("step", ""),
-                ChartAxis.linear(
-                        tuning.plan().goal().name(), tuning.plan().goal().unit()),
+                ChartAxis.linear(label.text(), label.unit()),
                 List.of(
                         new Series("best so far", Form.STEP, best),
                         new Series("accepted", Form.POINTS, accepted),

@@ -1,10 +1,8 @@
 package dev.lockstep.report;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
@@ -38,26 +36,13 @@ public final class UndecidedRuns implements SweepSink {
                 .completed(run);
     }
 
-    /** Returns a command's summary with the verdict, unless a check failed, and the checks that did not pass. */
-    @Internal
-    public Summary summary(Summary command) {
-        Summary own = checks().status() == CheckStatus.FAILED ? new Summary().checks(checks()) : Summary.of(checks());
-        return own.undecided(report().undecided()).with(command).notes(new NoteReport(log.notes()).notes());
-    }
-
-    /** Returns the outcomes of all runs so far. */
-    @Internal
-    public CheckSummary checks() {
-        return log.checks();
-    }
-
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
         new NoteReport(log.notes()).notes().forEach(out::println);
         report().details().forEach(out::println);
         report().undecided().forEach(out::println);
-        if (checks().status() != CheckStatus.FAILED) {
-            out.println(CheckText.verdict(checks(), "runs"));
+        if (log.checks().status() != CheckStatus.FAILED) {
+            out.println(CheckText.verdict(log.checks(), "runs"));
         }
     }
 
@@ -68,7 +53,7 @@ public final class UndecidedRuns implements SweepSink {
 
     /** Returns the page with the table of checks and the undecided runs added. */
     public Page on(Page page) {
-        return SweepLines.withChecks(new NoteReport(log.notes()).on(page), checks(), report().undecided());
+        return SweepLines.withChecks(new NoteReport(log.notes()).on(page), log.checks(), report().undecided());
     }
 
     private RunLogReport report() {

@@ -46,9 +46,7 @@ final class Verdicts {
 
     /** Returns the verdict for the finished runs of a sweep. */
     static Verdict of(SweepResult result) {
-        // a search does not count the failures of infeasible changes
-        boolean hasInfeasible = result.held() && result.cells().stream().anyMatch(cell -> cell.violations() > 0);
-        Verdict verdict = of(result.checks(), hasInfeasible ? "feasible runs" : "runs");
+        Verdict verdict = of(result.checks(), "runs");
         return verdict.tone() == Tone.GOOD && !result.isComplete()
                 ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
                 : verdict;

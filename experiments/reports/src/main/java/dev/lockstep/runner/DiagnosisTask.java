@@ -60,13 +60,15 @@ public final class DiagnosisTask implements StudyTask {
 
     @Override
     public Outcome run(RunLog log, EntryPoint entry) {
+        ProgressListener polling = log.polling();
         ProgressListener progress = log.takeProgress();
+        phase.following(polling);
         List<SweepRun> observed = new ArrayList<>();
         if (!runPhase(observed::add, 0, progress, entry).isComplete()) {
             throw new CancellationException("diagnose was interrupted");
         }
         BottleneckAnalysis analysis = BottleneckAnalysis.of(scenario, seeds, goal, observed);
-        phase = analysis.prepare(workers);
+        phase = analysis.prepare(workers).following(polling);
         List<SweepRun> runs = new ArrayList<>();
         SweepSink sink = run -> {
             entry.recorder().completed(run);

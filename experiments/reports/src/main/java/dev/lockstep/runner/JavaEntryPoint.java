@@ -71,7 +71,7 @@ public final class JavaEntryPoint implements EntryPoint {
     @Override
     public Path capsules(StudyTask.Plan plan) {
         ContentHash hash = ContentHash.of(plan.setUp());
-        plan.rows().forEach(cell -> hash.add(cell.scenarioHash()));
+        plan.rows().forEach(cell -> hash.add(cell.scenarioHash()).add(cell.text()));
         return Capsule.defaultDirectory().resolve(String.format(Locale.ROOT, "%s-%08x", kind, (int) hash.value()));
     }
 

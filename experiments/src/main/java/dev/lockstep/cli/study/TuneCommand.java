@@ -1,8 +1,8 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandEntryPoint;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.SetOption;
@@ -11,23 +11,17 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryStore;
-import dev.lockstep.report.TuningOutput;
-import dev.lockstep.report.UndecidedRuns;
+import dev.lockstep.report.Outcome;
+import dev.lockstep.runner.TuningTask;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.tuning.Setting;
+import dev.lockstep.tuning.Hints;
 import dev.lockstep.tuning.Strategy;
-import dev.lockstep.tuning.Tuner;
-import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -129,43 +123,35 @@ public final class TuneCommand extends Subcommand {
             plan.requireSamples(samples);
         }
         int runsAtOnce = workers.count();
-        session.status(TuningOutput.heading(plan));
-        session.studies(List.of(plan.scenario()));
-        Setting known = known(plan, source.with(plan.loadAssignments()));
-        UndecidedRuns undecided =
-                new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
-        Tuning tuning;
-        Tuner tuner;
-        try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.RUNS)) {
-            tuner = new Tuner(plan, source, runsAtOnce, progress, undecided)
-                    .tryingFirst(known)
-                    .using(strategy);
+        KnownSetting known = known(plan, source.with(plan.loadAssignments()));
+        TuningTask task = new TuningTask(plan, source, runsAtOnce, tuner -> {
+            tuner.using(strategy);
             if (samples != null) {
                 tuner.sampling(samples);
             }
-            session.onInterrupt(tuner::stop);
-            tuning = tuner.run();
-        }
-        return report(tuning, tuner, undecided);
+            if (known != null) {
+                session.messages().println(known.text(plan));
+                tuner.tryingFirst(known.setting());
+            }
+        });
+        Outcome outcome = CommandEntryPoint.run(task, session);
+        task.requireResult(Hints.OPTIONS);
+        return ExitCode.of(outcome, session);
     }
 
     /**
      * Returns the best configuration of this scenario in the run database. A database that cannot be opened causes only
      * a warning.
      */
-    private Setting known(TuningPlan plan, ScenarioTree source) {
+    private @Nullable KnownSetting known(TuningPlan plan, ScenarioTree source) {
         if (session.hasHistory()) {
             try (HistoryStore store = session.openHistory()) {
-                KnownSetting known = KnownSetting.find(store, plan, source);
-                if (known != null) {
-                    session.messages().println(known.text(plan));
-                    return known.setting();
-                }
+                return KnownSetting.find(store, plan, source);
             } catch (InvalidInputException e) {
                 session.warn(String.valueOf(e.getMessage()));
             }
         }
-        return new Setting(Map.of());
+        return null;
     }
 
     private TuningPlan plan(Scenario changed, ScenarioTree source) {
@@ -173,29 +159,9 @@ public final class TuneCommand extends Subcommand {
                 changed,
                 goal.of(changed),
                 bounds,
-                TuningPlan.parseParameters(over, changed.protocol(), source, true),
+                TuningPlan.parseParameters(over, changed.protocol(), source, Hints.OPTIONS),
                 Seeds.parse(seeds),
                 OptionValues.fraction("--gain", gain),
                 OptionValues.duration("--budget", budget));
-    }
-
-    private int report(Tuning tuning, Tuner tuner, UndecidedRuns undecided) {
-        TuningOutput output = new TuningOutput(tuning, tuner, undecided, Path.of(""), Failures::replayLines, true);
-        if (session.isJson()) {
-            session.printJson(output.toJson());
-            output.printFailures(session.messages());
-        } else {
-            session.printText(output.summary(), output::print);
-        }
-        session.writeReport(output::page);
-        if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
-            return ExitCode.INTERRUPTED;
-        }
-        output.requireStarted();
-        if (!tuning.held()) {
-            return ExitCode.ofFailure(
-                    tuning.failures().stream().map(Capsule::violation).toList(), session);
-        }
-        return tuning.keepsBounds() ? ExitCode.HELD : ExitCode.FAILED;
     }
 }

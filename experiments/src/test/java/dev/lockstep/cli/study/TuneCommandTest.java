@@ -113,19 +113,18 @@ class TuneCommandTest {
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("tune   scenario narrow   seeds 1..5\n")
+                .startsWith("narrow: raft, 3 nodes, ")
+                .contains("seeds 1..5; maximize throughput\n")
                 .containsPattern(
-                        "1  options.replication.maxBatchEntries 1 -> 16 +[\\d,.]+ ± [\\d.]+ +\\+[\\d,.]+ % ± [\\d.]+ %"
-                                + " +kept")
-                .containsPattern("reverted +(no improvement|gain too small|p )")
+                        "1  options.replication.maxBatchEntries 1 -> 16 +[\\d,.]+( ± [\\d.]+)? +[\\d,.]+( ± [\\d.]+)? +kept")
+                .containsPattern("reverted: (no improvement|gain too small|p )")
                 .containsPattern("the search ended after \\d+ steps: no parameter change improves the result")
-                .contains("setting --set options.replication.maxBatchEntries=")
+                .contains("setting      --set options.replication.maxBatchEntries=")
                 .contains("  options:\n    replication:\n      maxBatchEntries: ")
-                .containsPattern("on held-out seeds, 6..10: throughput .* gains [\\d,.]+ % ± ");
+                .containsPattern("on held-out seeds, 6..10: throughput .* op/s\\s+gains [\\d,.]+( ± [\\d.]+)? %");
         assertThat(Files.readString(report))
-                .startsWith("# tune narrow\n")
-                .contains(
-                        "a better setting was found", "tune " + file + " --history none --maximize throughput --over=");
+                .startsWith("# Tuning of narrow\n")
+                .contains("| unchanged scenario |", "tune " + file + " --history none --maximize throughput --over=");
     }
 
     @Tag("full")
@@ -171,7 +170,7 @@ class TuneCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
                 .containsPattern("no gain: of \\d+ other settings none gains 5 % or more with statistical significance")
-                .doesNotContain("setting --set");
+                .doesNotContain("--set");
     }
 
     @Test
@@ -210,7 +209,9 @@ class TuneCommandTest {
                 "--seeds",
                 "1..2");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).containsPattern("maxBatchEntries 1 -> 16 .* kept");
+        assertThat(output.out)
+                .containsPattern("maxBatchEntries 1 -> 16 .* kept")
+                .containsPattern("limited by .*: crossed at the next higher rate");
     }
 
     @Test
@@ -294,7 +295,7 @@ class TuneCommandTest {
         Output output = run("diagnose", "--seeds=1..2", "--minimize=latency.p99", "--summary");
 
         assertThat(output.out)
-                .containsPattern("unchanged scenario: throughput \\d.* op/s, p99 latency \\d.* ms\\n")
+                .containsPattern("unchanged scenario: throughput \\d.* op/s, p99 latency above \\d.* ms\\n")
                 .contains("lowers availability")
                 .doesNotContainPattern("note: .*twice as many");
         assertThat(output.out.lines()).allMatch(line -> line.length() <= 100);

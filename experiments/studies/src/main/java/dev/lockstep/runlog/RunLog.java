@@ -335,6 +335,11 @@ public final class RunLog {
         return Optional.ofNullable(saved.firstEntry());
     }
 
+    /** Returns the capsules of the first failed runs. */
+    public synchronized Map<RunId, Path> saved() {
+        return new LinkedHashMap<>(saved);
+    }
+
     /** Returns the worst run of each threshold that was crossed. */
     public synchronized List<RunId> worstRuns() {
         return List.copyOf(worstByName.values());

@@ -37,25 +37,25 @@ public record Parameter(String path, String start, String values) {
     /** Like {@link #parse(String, Scenario)}, for an unbound scenario that may refer to a preset. */
     @Internal
     public static Parameter parse(String text, ScenarioTree tree) {
-        return parse(text, tree, true);
+        return parse(text, tree, Hints.OPTIONS);
     }
 
-    static Parameter parse(String text, ScenarioTree tree, boolean isCommandLine) {
+    static Parameter parse(String text, ScenarioTree tree, Hints hints) {
         try {
-            return read(text, tree, isCommandLine);
+            return read(text, tree, hints);
         } catch (Rejection e) {
-            throw new InvalidInputException((isCommandLine ? "--over " : "over ") + e.getMessage(), e);
+            throw new InvalidInputException(hints.of("--over ", "over ") + e.getMessage(), e);
         }
     }
 
-    private static Parameter read(String text, ScenarioTree tree, boolean isCommandLine) {
+    private static Parameter read(String text, ScenarioTree tree, Hints hints) {
         int equals = text.indexOf('=');
         if (equals < 1 || text.substring(equals + 1).isBlank()) {
             throw refused(text, "must have the form path=low..high or path=value,value, such as nodes=3..9");
         }
         String path = text.substring(0, equals).trim();
         String values = text.substring(equals + 1).trim();
-        JsonNode start = find(text, new Parameter(path, "", values), tree, isCommandLine);
+        JsonNode start = find(text, new Parameter(path, "", values), tree, hints);
         Parameter parameter = new Parameter(path, start.isValueNode() ? start.asText() : start.toString(), values);
         parameter.requireUsable(text, start, tree);
         return parameter.normalized().redacted();
@@ -138,7 +138,7 @@ public record Parameter(String path, String start, String values) {
     }
 
     /** Returns the current value of the field, taking defaults into account. */
-    private static JsonNode find(String text, Parameter parameter, ScenarioTree tree, boolean isCommandLine) {
+    private static JsonNode find(String text, Parameter parameter, ScenarioTree tree, Hints hints) {
         List<JsonNode> notations = tree.valueOf(parameter.path());
         if (!notations.isEmpty()) {
             return notations.stream()
@@ -152,8 +152,7 @@ public record Parameter(String path, String start, String values) {
         } catch (InvalidInputException e) {
             throw new Rejection(text + ": " + e.getMessage(), e);
         }
-        String assignment =
-                isCommandLine ? "--set " + parameter.path() + "=..." : "vary(\"" + parameter.path() + "\", value)";
+        String assignment = hints.of("--set " + parameter.path() + "=...", "vary(\"" + parameter.path() + "\", value)");
         throw refused(text, "must be preceded by " + assignment + ", because the scenario has no initial value for it");
     }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a setting with one run per seed. */
@@ -30,14 +31,14 @@ final class RunEvaluator implements Evaluator {
     private final ThresholdMeasure measure;
     private final int workers;
     private final SearchBudget budget;
-    private final SweepSink sink;
+    private final Function<Setting, SweepSink> sinks;
 
     /**
      * Creates an evaluator.
      *
      * @param measure the metric to optimize
      * @param workers the number of concurrent runs, at least 1
-     * @param sink receives each run
+     * @param sinks returns what receives each run of a setting
      */
     RunEvaluator(
             TuningPlan plan,
@@ -45,20 +46,20 @@ final class RunEvaluator implements Evaluator {
             ThresholdMeasure measure,
             int workers,
             SearchBudget budget,
-            SweepSink sink) {
+            Function<Setting, SweepSink> sinks) {
         this.plan = plan;
         this.source = source;
         this.measure = measure;
         this.workers = workers;
         this.budget = budget;
-        this.sink = sink;
+        this.sinks = sinks;
     }
 
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
         Scenario scenario = setting.applyTo(source);
         Tally tally = new Tally(scenario);
-        boolean isComplete = run(new Arms().add(setting.text(), scenario), seeds, tally::add);
+        boolean isComplete = run(List.of(setting), seeds, tally::add);
         // a failed check counts even if the remaining runs were cancelled
         return isComplete || !tally.failures.isEmpty() ? tally.evaluation() : null;
     }
@@ -73,9 +74,7 @@ final class RunEvaluator implements Evaluator {
     public Map<Setting, Evaluation> evaluateEach(List<Setting> settings, long seed) {
         Map<Setting, Evaluation> results = new LinkedHashMap<>();
         if (!settings.isEmpty()) {
-            Arms arms = new Arms();
-            settings.forEach(setting -> arms.add(setting.text(), setting.applyTo(source)));
-            run(arms, Seeds.range(seed, seed), run -> {
+            run(settings, Seeds.range(seed, seed), run -> {
                 Tally tally = new Tally(run.cell().scenario());
                 tally.add(run);
                 results.put(settings.get(run.cell().index()), tally.evaluation());
@@ -84,13 +83,15 @@ final class RunEvaluator implements Evaluator {
         return results;
     }
 
-    /** Runs the arms within the budget, and returns whether all runs completed. */
-    private boolean run(Arms arms, Seeds seeds, Consumer<SweepRun> results) {
+    /** Runs the settings within the budget, and returns whether all runs completed. */
+    private boolean run(List<Setting> settings, Seeds seeds, Consumer<SweepRun> results) {
+        Arms arms = new Arms();
+        settings.forEach(setting -> arms.add(setting.text(), setting.applyTo(source)));
         SweepExecution execution = arms.prepare(seeds, workers);
         try (SearchBudget.ActiveRuns active = budget.watch(execution::stop)) {
             return execution
                     .run(run -> {
-                        sink.completed(run);
+                        sinks.apply(settings.get(run.cell().index())).completed(run);
                         results.accept(run);
                         active.ended(run.result().events());
                     })

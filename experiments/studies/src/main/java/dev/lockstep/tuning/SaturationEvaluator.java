@@ -1,5 +1,7 @@
 package dev.lockstep.tuning;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.saturation.SaturationFailedException;
@@ -15,8 +17,10 @@ import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a setting by finding its saturation rate for each seed, and its service level at the scenario's rate. */
@@ -26,17 +30,28 @@ final class SaturationEvaluator implements Evaluator {
     private final ScenarioTree source;
     private final int workers;
     private final SearchBudget budget;
-    private final SweepSink sink;
+    private final Function<Setting, SweepSink> sinks;
     private final Evaluator atOwnRate;
+    private final SetMultimap<Setting, String> limits = LinkedHashMultimap.create();
 
-    SaturationEvaluator(TuningPlan plan, ScenarioTree source, int workers, SearchBudget budget, SweepSink sink) {
+    SaturationEvaluator(
+            TuningPlan plan,
+            ScenarioTree source,
+            int workers,
+            SearchBudget budget,
+            Function<Setting, SweepSink> sinks) {
         this.plan = plan;
         this.source = source;
         this.workers = workers;
         this.budget = budget;
-        this.sink = sink;
+        this.sinks = sinks;
         ThresholdMeasure throughput = ThresholdMeasure.of(Goal.SATURATION, "throughput", MetricRegistry.common());
-        this.atOwnRate = new RunEvaluator(plan, source, throughput, workers, budget, sink);
+        this.atOwnRate = new RunEvaluator(plan, source, throughput, workers, budget, sinks);
+    }
+
+    /** Returns the bounds that the lowest failing rates of a setting crossed. */
+    Set<String> limits(Setting setting) {
+        return limits.get(setting);
     }
 
     @Override
@@ -58,11 +73,12 @@ final class SaturationEvaluator implements Evaluator {
             ProgressListener counting = (runs, guess, events) -> active.ended(0);
             ProgressListener progress =
                     ProgressListener.both(counting, ProgressListener.cancellingWhen(budget::isOver));
-            SaturationSearch search = new SaturationSearch(saturation, workers, progress, sink);
+            SaturationSearch search = new SaturationSearch(saturation, workers, progress, sinks.apply(setting));
             for (SeedSaturation seed : search.seeds()) {
                 Double rate = seed.keptRate();
                 // A seed that violates the bounds at every rate has a capacity of 0.
                 rates.add(rate == null ? 0 : rate);
+                limits.putAll(setting, seed.crossed());
             }
         } catch (CancellationException stopped) {
             return null;

@@ -1,6 +1,7 @@
 package dev.lockstep.tuning;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ import java.util.Map;
 public record Setting(Map<String, String> changes) {
 
     /** The original scenario, with no changes. */
-    static final Setting START = new Setting(Map.of());
+    @Internal
+    public static final Setting START = new Setting(Map.of());
 
     public Setting {
         changes = ImmutableMap.copyOf(changes);
@@ -39,7 +41,8 @@ public record Setting(Map<String, String> changes) {
     }
 
     /** Returns a one-line description. */
-    String text() {
+    @Internal
+    public String text() {
         return changes.isEmpty() ? "the original scenario" : String.join(" ", assignments());
     }
 

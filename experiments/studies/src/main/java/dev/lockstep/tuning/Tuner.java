@@ -12,6 +12,7 @@ import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for a better setting of a scenario and validates it on fresh seeds. An instance can be used once. */
@@ -22,6 +23,7 @@ public final class Tuner {
 
     private final TuningPlan plan;
     private final SearchBudget budget;
+    private final Evaluator runs;
     private final RecordingEvaluator evaluator;
     private final SearchSpace space;
     private final SpaceFillingSample sample;
@@ -38,7 +40,7 @@ public final class Tuner {
      * @param sink receives the runs one at a time, from any thread
      */
     public Tuner(TuningPlan plan, int workers, ProgressListener progress, SweepSink sink) {
-        this(plan, ScenarioTree.of(plan.scenario()), workers, progress, sink);
+        this(plan, ScenarioTree.of(plan.scenario()), workers, progress, setting -> sink);
     }
 
     /**
@@ -46,14 +48,19 @@ public final class Tuner {
      * {@code --set} does.
      */
     @Internal
-    public Tuner(TuningPlan plan, ScenarioTree source, int workers, ProgressListener progress, SweepSink sink) {
+    public Tuner(
+            TuningPlan plan,
+            ScenarioTree source,
+            int workers,
+            ProgressListener progress,
+            Function<Setting, SweepSink> sinks) {
         this.plan = plan;
         this.budget = new SearchBudget(plan.budget(), System::nanoTime, progress);
         ThresholdMeasure measure = plan.goal().measure();
         ScenarioTree loaded = source.with(plan.loadAssignments());
-        Evaluator runs = measure == null
-                ? new SaturationEvaluator(plan, loaded, workers, budget, sink)
-                : new RunEvaluator(plan, loaded, measure, workers, budget, sink);
+        this.runs = measure == null
+                ? new SaturationEvaluator(plan, loaded, workers, budget, sinks)
+                : new RunEvaluator(plan, loaded, measure, workers, budget, sinks);
         // Each parameter has four neighborhood sizes, in two directions.
         long expected = 8L * plan.seeds().count() * plan.parameters().size();
         this.evaluator = new RecordingEvaluator(runs, () -> budget.expect(expected));
@@ -122,7 +129,7 @@ public final class Tuner {
         sample.run(sampleSize, plan.seeds(), evaluator, evaluator.results(), budget::isOver);
         hasSampled = true;
         budget.liftDeadline();
-        return result(search, budget.isInterrupted() ? Tuning.Ending.INTERRUPTED : ending);
+        return result(search, ending);
     }
 
     private void probe(TuningSearch search) {
@@ -146,10 +153,24 @@ public final class Tuner {
         return budget.runs();
     }
 
-    /** Returns the setting of each of {@link Tuning#failures}, in the same order. */
+    /** Returns the bounds that keep a setting from being better: those that a higher rate, or else a better setting, crossed. */
     @Internal
-    public List<Setting> failedSettings() {
-        return evaluator.failedSettings();
+    public List<String> limitingBounds(Setting best) {
+        Evaluation result = evaluator.results().get(best);
+        if (runs instanceof SaturationEvaluator capacities) {
+            return List.copyOf(capacities.limits(best));
+        } else if (result == null || !result.isMeasured()) {
+            return List.of();
+        }
+        return evaluator.results().values().stream()
+                .filter(other -> other.isMeasured()
+                        && plan.goal()
+                                        .better(other.value().mean()
+                                                - result.value().mean())
+                                > 0)
+                .flatMap(other -> other.violated().keySet().stream())
+                .distinct()
+                .toList();
     }
 
     private Tuning result(TuningSearch search, Tuning.Ending ending) {
@@ -166,7 +187,7 @@ public final class Tuner {
                 hasFound ? plan.goal().gain(search.start(), best) : null,
                 crossed(best),
                 verification,
-                ending,
+                budget.isInterrupted() ? Tuning.Ending.INTERRUPTED : ending,
                 evaluator.failures(),
                 Collections.disjoint(evaluator.failedSettings(), List.of(Setting.START, search.setting())));
     }

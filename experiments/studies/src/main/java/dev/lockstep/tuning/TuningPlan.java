@@ -54,39 +54,40 @@ public record TuningPlan(
     public TuningPlan {
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
-        requireSearchSpace(scenario, bounds, parameters, true);
+        requireSearchSpace(scenario, bounds, parameters, Hints.OPTIONS);
         scenario = SharedLoad.applyTo(scenario, parameters);
         if (goal.measure() == null) {
             new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MAX_RATE);
         }
-        requireLimits(seeds, leastGain, budget, true);
+        requireLimits(seeds, leastGain, budget, Hints.OPTIONS);
     }
 
-    /** Like the constructor, with errors that name Java methods instead of options. */
+    /** Like the constructor, with errors in the wording of an entry point. */
     @Internal
-    public static TuningPlan forJava(
+    public static TuningPlan of(
             Scenario scenario,
             Goal goal,
             List<String> bounds,
             List<Parameter> parameters,
             Seeds seeds,
             double leastGain,
-            Duration budget) {
-        requireSearchSpace(scenario, bounds, parameters, false);
-        requireLimits(seeds, leastGain, budget, false);
+            Duration budget,
+            Hints hints) {
+        requireSearchSpace(scenario, bounds, parameters, hints);
+        requireLimits(seeds, leastGain, budget, hints);
         return new TuningPlan(scenario, goal, bounds, parameters, seeds, leastGain, budget);
     }
 
     private static void requireSearchSpace(
-            Scenario scenario, List<String> bounds, List<Parameter> parameters, boolean isCommandLine) {
-        String dashes = isCommandLine ? "--" : "";
+            Scenario scenario, List<String> bounds, List<Parameter> parameters, Hints hints) {
+        String dashes = hints.of("--", "");
         Thresholds.parse(dashes + "threshold", bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
             throw new InvalidInputException(dashes + "over is missing, and protocol=" + scenario.protocol()
                     + " declares no tunable options: specify a field and its values, such as"
-                    + (isCommandLine
-                            ? " --over workload.closedLoop.outstanding=1..64"
-                            : " over(\"workload.closedLoop.outstanding\", 1, 64)"));
+                    + hints.of(
+                            " --over workload.closedLoop.outstanding=1..64",
+                            " over(\"workload.closedLoop.outstanding\", 1, 64)"));
         }
         Set<String> paths = new HashSet<>();
         for (Parameter parameter : parameters) {
@@ -96,8 +97,8 @@ public record TuningPlan(
         }
     }
 
-    private static void requireLimits(Seeds seeds, double leastGain, Duration budget, boolean isCommandLine) {
-        String dashes = isCommandLine ? "--" : "";
+    private static void requireLimits(Seeds seeds, double leastGain, Duration budget, Hints hints) {
+        String dashes = hints.of("--", "");
         seeds.requireRoom(1);
         if (seeds.count() < 2) {
             throw new InvalidInputException(dashes + "seeds " + seeds.text()
@@ -114,15 +115,13 @@ public record TuningPlan(
 
     /** Parses the given parameters, or the protocol's tunable options if there are none. */
     public static List<Parameter> parseParameters(
-            List<String> given, String protocol, ScenarioTree source, boolean isCommandLine) {
+            List<String> given, String protocol, ScenarioTree source, Hints hints) {
         List<String> texts = given.isEmpty()
                 ? Protocols.named(protocol).tunables().stream()
                         .map(tunable -> "options." + tunable.option() + "=" + tunable.values())
                         .toList()
                 : given;
-        return texts.stream()
-                .map(text -> Parameter.parse(text, source, isCommandLine))
-                .toList();
+        return texts.stream().map(text -> Parameter.parse(text, source, hints)).toList();
     }
 
     /**

@@ -24,7 +24,7 @@ class RunEvaluatorTest {
         TuningPlan plan = new TuningPlan(scenario, goal, List.of(), parameters, seeds, 0.05, Duration.ofHours(1));
         SearchBudget budget = new SearchBudget(plan.budget(), () -> 0, ProgressListener.NONE);
         Evaluator evaluator = new RunEvaluator(
-                plan, source, Objects.requireNonNull(goal.measure()), 1, budget, run -> budget.interrupt());
+                plan, source, Objects.requireNonNull(goal.measure()), 1, budget, setting -> run -> budget.interrupt());
 
         Evaluation evaluation = evaluator.evaluate(Setting.START, seeds);
 

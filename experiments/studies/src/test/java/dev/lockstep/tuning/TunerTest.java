@@ -42,10 +42,10 @@ class TunerTest {
     void aCheckThatFailsInTheSampleIsReportedAndLeftOutOfTheModel() {
         int inSearch = tuner().sampling(0).run().failures().size();
         Tuner tuner = tuner();
-        assertThat(tuner.run().failures()).hasSizeGreaterThan(inSearch);
-        assertThat(tuner.failedSettings())
+        assertThat(tuner.run().failures())
                 .hasSizeGreaterThan(inSearch)
-                .allMatch(setting -> setting.changes().containsKey("options.breakAfter"));
+                .allMatch(
+                        capsule -> capsule.scenario().at("/options/breakAfter").intValue() < 4096);
         ParameterEffects.Sample sample = tuner.effects().sample();
         assertThat(sample.failed()).isPositive().isEqualTo(30 - sample.measured());
     }

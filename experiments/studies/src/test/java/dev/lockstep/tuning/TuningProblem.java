@@ -59,6 +59,7 @@ record TuningProblem(String name, List<Parameter> parameters, Evaluator evaluato
         return new TuningProblem(
                 name,
                 parameters,
-                new RunEvaluator(plan, source, Objects.requireNonNull(goal.measure()), 1, budget, SweepSink.NONE));
+                new RunEvaluator(
+                        plan, source, Objects.requireNonNull(goal.measure()), 1, budget, setting -> SweepSink.NONE));
     }
 }
