@@ -9,6 +9,7 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.JitSettling;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,21 @@ final class RealFindings {
                 .notes(byRun(run -> notes(run.real).stream()).stream()
                         .map(note -> NoteText.PREFIX + note)
                         .toList());
+        addCompiler(summary);
+    }
+
+    private void addCompiler(Summary summary) {
+        DoubleSummaryStatistics fractions = runs.stream()
+                .flatMapToDouble(run -> JitSettling.compilerFraction(run.real).stream())
+                .summaryStatistics();
+        if (fractions.getCount() > 0) {
+            summary.notes(List.of(String.format(
+                    Locale.ROOT,
+                    "note: JIT compilation took %s%.0f %% of the CPU time%s; use a longer run or warm-up",
+                    fractions.getCount() > 1 ? "up to " : "",
+                    100 * fractions.getMax(),
+                    ReportNumbers.coverage(fractions.getCount(), runs.size()))));
+        }
     }
 
     private void addInterference(Outcome outcome) {
@@ -84,11 +100,6 @@ final class RealFindings {
     private static List<String> notes(RealResult real) {
         List<String> notes = new ArrayList<>(CryptographyNote.of(real));
         notes.addAll(RealWindow.faultInWarmUp(real));
-        JitSettling.compilerFraction(real)
-                .ifPresent(fraction -> notes.add(String.format(
-                        Locale.ROOT,
-                        "JIT compilation took %.0f %% of the CPU time; use a longer run or warm-up",
-                        100 * fraction)));
         if (real.whyInvalid().isEmpty() && isSaturated(real)) {
             notes.add("the replicas, their clients and the network competed for this machine's cores"
                     + (real.ranOnProcesses() ? "" : "; 'lockstep predict' takes that into account"));
