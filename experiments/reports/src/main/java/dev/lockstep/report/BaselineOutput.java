@@ -64,7 +64,11 @@ public final class BaselineOutput implements SweepOutput {
         List<GatedCase> cases = comparison.gatedCases();
         BaselineReport report =
                 new BaselineReport(cases, baseline.realCases(), baseline.lockstepVersion(), changes, costs);
-        Outcome outcome = report.outcome();
+        // a run that is missing would count as a value that has been lost
+        Outcome outcome = result.isComplete()
+                ? report.outcome()
+                : new Outcome("Comparison with the baseline", new Report(Report.RESULT))
+                        .undecided("nothing was compared");
         List<Integer> revisions = execution.plan().runtimeRevisions();
         if (!baseline.runtimeRevisions().equals(revisions)) {
             outcome.summary()
