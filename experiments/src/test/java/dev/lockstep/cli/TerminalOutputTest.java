@@ -104,16 +104,17 @@ class TerminalOutputTest {
                         "--out",
                         directory.toString())
                 .lines()
-                .filter(line -> !line.startsWith("  faults=") && !line.endsWith("]}}]"))
+                .skip(1)
+                .dropWhile(restOfSetUp -> restOfSetUp.startsWith("  "))
                 .toList();
 
-        assertThat(lines.get(1)).startsWith("A CHECK FAILED");
-        assertThat(lines).filteredOn(line -> line.contains("violation of")).containsExactly(lines.get(2));
-        assertThat(lines.get(3)).as("a continuation of the violation").doesNotStartWith(" ");
+        assertThat(lines.get(0)).startsWith("A CHECK FAILED");
+        assertThat(lines).filteredOn(line -> line.contains("violation of")).containsExactly(lines.get(1));
+        assertThat(lines.get(2)).as("a continuation of the violation").doesNotStartWith(" ");
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("replay "))
                 .hasSize(1)
-                .isSubsetOf(lines.subList(0, Math.min(14, lines.size())));
+                .isSubsetOf(lines.subList(0, Math.min(13, lines.size())));
     }
 
     @Test

@@ -118,7 +118,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         Outcome outcome = new Outcome("", details);
         outcome.summary().answer(table());
         for (Prey one : prey) {
-            outcome.summary().answer(new Preformatted("", "replay   " + replay.apply(one.file())));
+            outcome.summary().answer(new Preformatted("", commands(one, replay, sequel)));
             details.textOnly(Summary.linesOf(out -> print(one, out, sequel)));
         }
         details.textOnly(prey.isEmpty() ? CoverageText.lines(hunt.coverage(), hunt.runs()) : sequel.groups.lines());
@@ -128,6 +128,14 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                 .notes(List.of("note: latency and throughput are not checked; use thresholds or a baseline for them"));
         Verdict verdict = new Verdict(Verdicts.of(hunt.checks(), "runs").tone(), summary(sequel.groups));
         return outcome.with(RunLog.of(hunt.checks()), verdict, List.of());
+    }
+
+    private static String commands(Prey one, Function<Path, String> replay, Sequel sequel) {
+        Path picture = one.beside() == null ? null : one.beside().picture();
+        String continuation = sequel.continuations.get(one.file());
+        return (picture == null ? "" : "picture  " + picture + "\n")
+                + (continuation == null ? "" : "continue " + continuation + "\n")
+                + "replay   " + replay.apply(one.file());
     }
 
     private TextTable table() {
@@ -162,12 +170,6 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             }
             out.println("scenario " + beside.scenario());
             out.println("test     " + beside.test());
-            if (beside.picture() != null) {
-                out.println("picture  " + beside.picture());
-            }
-        }
-        if (continuation != null) {
-            out.println("continue " + continuation);
         }
         out.println("capsule  " + one.file());
         if (hunt.scope() == null) {

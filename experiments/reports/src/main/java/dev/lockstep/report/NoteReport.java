@@ -53,18 +53,6 @@ public final class NoteReport {
         this.isShown = isShown;
     }
 
-    /** Returns the {@link #conditions} and the {@link #notes}. */
-    public List<String> lines() {
-        return Stream.concat(conditions().stream(), notes().stream()).toList();
-    }
-
-    /** Returns the lines on the window and the leaders. */
-    public List<String> conditions() {
-        return facts().stream()
-                .map(fact -> Wrapping.labelled(fact.label(), fact.text()))
-                .toList();
-    }
-
     /** Returns a line for each note. */
     public List<String> notes() {
         List<String> lines = new ArrayList<>();

@@ -15,7 +15,6 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -169,15 +168,6 @@ final class Report {
     /** Adds a block that a page shows between the highlights and the content of its first section. */
     private Report detail(Block block) {
         details.add(block);
-        return this;
-    }
-
-    /** Adds the outcome of each threshold to the page of an output that has no {@link Outcome}. */
-    Report thresholds(Thresholds thresholds) {
-        if (!thresholds.areKept()) {
-            banner(Summary.CROSSED);
-        }
-        Verdicts.tables(thresholds).forEach(this::detail);
         return this;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.page.Fact;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
@@ -40,8 +41,8 @@ class NoteReportTest {
         counts.add("a", List.of(), stored(List.of()));
         NoteReport report = new NoteReport(counts);
 
-        assertThat(report.lines()).singleElement().asString().contains("in 2 of 3 runs of a");
-        String line = report.lines().get(0);
+        assertThat(report.notes()).singleElement().asString().contains("in 2 of 3 runs of a");
+        String line = report.notes().get(0);
         assertThat(report.on(new Page("t", "", List.of(Section.of("s"))))
                         .sections()
                         .get(0)
@@ -115,8 +116,9 @@ class NoteReportTest {
     @Tag("full")
     @Test
     void theRegionsOfTheLeadersAreCounted() {
-        assertThat(new NoteReport(counts("protocol: pbft, " + WAN)).lines())
-                .contains("leader       us-east-1 in 2 runs")
+        NoteReport pbft = new NoteReport(counts("protocol: pbft, " + WAN));
+        assertThat(pbft.facts()).contains(new Fact("leader", "us-east-1 in 2 runs"));
+        assertThat(pbft.notes())
                 .anyMatch(line -> line.contains("pbft's first primary is fixed in us-east-1 in 2 runs"));
     }
 
