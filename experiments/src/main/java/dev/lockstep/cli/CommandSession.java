@@ -232,16 +232,6 @@ public final class CommandSession {
         writeReport(outcome::page);
     }
 
-    /** Prints a summary and then, except with {@code --summary}, the details. */
-    public void printText(Summary first, Consumer<PrintStream> details) {
-        if (isSummary()) {
-            first.print(out());
-        } else {
-            first.printBefore(details, out());
-        }
-        out().flush();
-    }
-
     public void printJson(Object value) {
         Object named = switch (revisions.size()) {
             case 0 -> value;

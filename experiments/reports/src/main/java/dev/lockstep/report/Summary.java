@@ -1,7 +1,5 @@
 package dev.lockstep.report;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
@@ -357,21 +355,5 @@ public final class Summary {
 
     public void print(PrintStream out) {
         lines().forEach(out::println);
-    }
-
-    public void printBefore(Consumer<PrintStream> details, PrintStream out) {
-        Multiset<String> moved = HashMultiset.create(findings);
-        moved.addAll(answerLines(Layout.LEADING));
-        List<String> all = new ArrayList<>(lines());
-        all.add("");
-        for (String line : linesOf(details)) {
-            if (line.isEmpty() || !moved.remove(line)) {
-                all.add(line);
-            }
-        }
-        if (verdicts.contains(CROSSED)) {
-            all.add(CROSSED.text());
-        }
-        withSingleGaps(all).forEach(out::println);
     }
 }
