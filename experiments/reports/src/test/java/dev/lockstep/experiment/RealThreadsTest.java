@@ -178,7 +178,7 @@ class RealThreadsTest {
         assertThat(Stream.generate(() -> settling.discards(compiling(real, 20, 30, tree -> {})))
                         .limit(3))
                 .containsExactly(true, true, false);
-        assertThat(lines).last().asString().contains("took 30 %", "55 of at most 60 s");
+        assertThat(lines).hasSize(2).last().asString().contains("30 % of the CPU time", "at most 60 s");
     }
 
     private static RealResult compiling(RealResult real, int seconds, int percent, Consumer<ObjectNode> change) {

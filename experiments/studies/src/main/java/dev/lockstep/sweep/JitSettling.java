@@ -25,8 +25,9 @@ public final class JitSettling {
 
     private final Consumer<String> status;
     private double spentSeconds;
+    private boolean hasRepeated;
 
-    /** Creates an instance that reports each step in a line. */
+    /** Creates an instance that reports the warm-up run and the first repetition in a line each. */
     public JitSettling(Consumer<String> status) {
         this.status = status;
     }
@@ -60,12 +61,14 @@ public final class JitSettling {
             return false;
         }
         spentSeconds += run.seconds();
-        status.accept(String.format(
-                Locale.ROOT,
-                "repeating the run, in which JIT compilation took %.0f %% of the CPU time (warm-up: %.0f of at most %d s)",
-                100 * compiler.getAsDouble(),
-                spentSeconds,
-                MAX_SECONDS));
+        if (!hasRepeated) {
+            status.accept(String.format(
+                    Locale.ROOT,
+                    "repeating the run until JIT compilation settles (%.0f %% of the CPU time), for at most %d s",
+                    100 * compiler.getAsDouble(),
+                    MAX_SECONDS));
+        }
+        hasRepeated = true;
         return true;
     }
 }
