@@ -229,7 +229,7 @@ class BrowserTest {
                 .isTrue();
         assertThat(reader.evaluate("document.documentElement.dataset.chartsDrawn")
                         .asInt())
-                .isEqualTo(9);
+                .isEqualTo(8);
     }
 
     private static void report(List<String> command, Path page) {

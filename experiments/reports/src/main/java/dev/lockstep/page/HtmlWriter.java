@@ -134,8 +134,6 @@ final class HtmlWriter {
             add(chart, chart.bands());
         } else if (block instanceof HeatMap map) {
             add(map.title(), new MapData(map), map.table());
-        } else if (block instanceof ParallelPlot plot) {
-            add(plot.title(), new ParallelData(plot), plot.table());
         } else if (block instanceof Multiples multiples) {
             add(multiples);
         } else if (block instanceof Preformatted preformatted) {

@@ -49,9 +49,6 @@ final class MarkdownWriter {
         } else if (block instanceof HeatMap map) {
             paragraph("### " + MarkdownText.oneLine(map.title()));
             add(map.table());
-        } else if (block instanceof ParallelPlot plot) {
-            paragraph("### " + MarkdownText.oneLine(plot.title()));
-            paragraph("The HTML report draws its " + plot.lines().size() + " lines.");
         } else if (block instanceof Multiples multiples) {
             if (!multiples.title().isEmpty()) {
                 paragraph("### " + MarkdownText.oneLine(multiples.title()));

@@ -5,7 +5,6 @@ import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.ParallelPlot;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Tone;
@@ -67,7 +66,7 @@ public final class StudyReport {
                 checks.addAll(section.blocks());
             } else if (i < mainSections && !section.heading().equals(Report.REPRODUCTION)) {
                 section.blocks().stream()
-                        .filter(block -> !(block instanceof Verdict) && !(block instanceof ParallelPlot))
+                        .filter(block -> !(block instanceof Verdict))
                         .forEach(blocks::add);
             }
         }

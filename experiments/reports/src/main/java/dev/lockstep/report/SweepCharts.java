@@ -7,7 +7,6 @@ import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Multiples;
-import dev.lockstep.page.ParallelPlot;
 import dev.lockstep.page.Prose;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.CellResult;
@@ -34,14 +33,6 @@ final class SweepCharts {
 
     private static final int MAX_PANELS = 12;
 
-    /** An axis with more values uses a numeric scale instead of categories. */
-    private static final int MAX_CATEGORIES = 10;
-
-    private static final int MAX_PARALLEL_LINES = 2_000;
-
-    /** With fewer parameters, a parallel coordinates plot adds nothing to the other charts. */
-    private static final int MIN_PARALLEL_AXES = 3;
-
     /** A chart with more lines is unreadable. */
     private static final int MAX_LINES = 12;
 
@@ -66,7 +57,7 @@ final class SweepCharts {
         this.over = NumericAxis.among(axes).orElse(null);
     }
 
-    /** Returns charts for each metric that has a value in some cell, and for a sampled design one that combines them. */
+    /** Returns charts for each metric that has a value in some cell. */
     List<Block> of(List<String> measures) {
         if (axes.isEmpty()) {
             return List.of();
@@ -86,7 +77,6 @@ final class SweepCharts {
                                                     .toList())
                                     .orElseGet(() -> chart(measure, cells)));
         }
-        parallel(measures).ifPresent(blocks::add);
         return Report.inGrid(blocks);
     }
 
@@ -285,49 +275,6 @@ final class SweepCharts {
 
     private static String text(Map<String, String> parameters, Axis axis) {
         return parameters.getOrDefault(axis.path(), "");
-    }
-
-    /**
-     * Returns a parallel coordinates plot of the parameters and the exact metrics; empty for a grid or few parameters.
-     */
-    private Optional<Block> parallel(List<String> measures) {
-        List<String> shared = measures.stream().filter(this::isExact).toList();
-        if (CellNames.isGrid(result.plan())
-                || axes.size() < MIN_PARALLEL_AXES
-                || shared.isEmpty()
-                || result.cells().size() > MAX_PARALLEL_LINES) {
-            return Optional.empty();
-        }
-        List<ChartAxis> all = new ArrayList<>();
-        axes.forEach(axis -> all.add(axis(axis)));
-        shared.forEach(measure -> all.add(labels.axis(measure)));
-        List<List<Double>> lines = new ArrayList<>();
-        for (CellResult cell : result.cells()) {
-            List<Double> line = new ArrayList<>();
-            for (int axis = 0; axis < axes.size(); axis++) {
-                line.add(coordinate(
-                        axes.get(axis), all.get(axis), text(cell.cell().parameters(), axes.get(axis))));
-            }
-            shared.forEach(measure -> line.add(estimate(cell, measure).mean()));
-            lines.add(line);
-        }
-        String colored = shared.get(shared.size() - 1);
-        return Optional.of(new ParallelPlot(
-                "All parameters and metrics, coloured by " + labels.title(colored), all, lines, colorSpan(colored)));
-    }
-
-    private static ChartAxis axis(Axis axis) {
-        Optional<NumericAxis> numbers = NumericAxis.of(axis);
-        if (numbers.isEmpty() || axis.values().size() <= MAX_CATEGORIES) {
-            return ChartAxis.categories(axis.path(), sorted(axis));
-        }
-        return ChartAxis.linear(axis.path(), numbers.get().unit());
-    }
-
-    private static double coordinate(Axis axis, ChartAxis shown, String value) {
-        return shown.hasCategories()
-                ? shown.categories().indexOf(value)
-                : NumericAxis.of(axis).orElseThrow().number(value);
     }
 
     /** Returns numeric values in ascending order, and others in their original order. */

@@ -1,4 +1,4 @@
-// Heat maps, parallel coordinates plots, and the shared scale of small multiples. See charts.js.
+// Heat maps, and the shared scale of small multiples. See charts.js.
 
 // Sequential, colour-blind-safe palettes of increasing lightness. The dark one keeps low values visible.
 const SEQUENCES = {
@@ -112,58 +112,6 @@ function heatMapOption(chart, theme, width) {
         itemStyle: { borderColor: theme.page, borderWidth: isDense(chart) ? 0 : 1 },
       },
     ],
-  };
-}
-
-function parallelOption(chart, theme, width) {
-  const last = chart.axes.length - 1;
-  const stacked = width < NARROW_SCREEN;
-  const range = colorRange(chart, rangeOf(chart.lines.map((line) => line[last])));
-  return {
-    animation: false,
-    textStyle: { color: theme.ink, fontFamily: getComputedStyle(document.body).fontFamily },
-    aria: { enabled: true, label: { description: chart.title + ". The table below has the data." } },
-    parallel: {
-      layout: stacked ? "vertical" : "horizontal",
-      left: stacked ? 16 : 48,
-      right: stacked ? 24 : 72,
-      top: 40,
-      bottom: 56,
-      parallelAxisDefault: {
-        nameLocation: stacked ? "middle" : "end",
-        nameGap: stacked ? -20 : 14,
-        nameTextStyle: { color: theme.ink, backgroundColor: theme.page, padding: [1, 3] },
-        nameTruncate: { maxWidth: stacked ? width - 40 : (0.95 * width) / chart.axes.length },
-        axisLine: { lineStyle: { color: theme.faint } },
-        axisTick: { lineStyle: { color: theme.faint } },
-        axisLabel: {
-          color: theme.ink,
-          backgroundColor: theme.page,
-          borderRadius: 2,
-          padding: [1, 3],
-          hideOverlap: true,
-        },
-        z: 20,
-      },
-    },
-    parallelAxis: chart.axes.map((axis, dimension) => {
-      const option = { dim: dimension, name: axis.title };
-      if (axis.scale === "CATEGORIES") {
-        return Object.assign(option, { type: "category", data: axis.categories });
-      }
-      const ends = rangeOf(chart.lines.map((line) => line[dimension]));
-      const label = { formatter: (value) => short(value, ends) };
-      return Object.assign(option, {
-        type: axis.scale === "LOGARITHMIC" ? "log" : "value",
-        scale: true,
-        axisLabel: label,
-      });
-    }),
-    visualMap: Object.assign(colorsOption({ low: range.low, high: range.high }, last, theme), {
-      min: range.low,
-      max: range.high,
-    }),
-    series: [{ type: "parallel", lineStyle: { width: 1.6, opacity: 0.7 }, data: chart.lines }],
   };
 }
 

@@ -100,9 +100,6 @@ function option(chart, width) {
   if (chart.kind === "HEAT_MAP") {
     return heatMapOption(chart, theme, width);
   }
-  if (chart.kind === "PARALLEL") {
-    return parallelOption(chart, theme, width);
-  }
   const series = chart.series.map((one, index) => seriesOption(chart, one, index, theme));
   chart.series.forEach((one, index) => {
     if (one.lowerBounds.length > 0 || one.points.some((point) => point.length > 2)) {
@@ -170,9 +167,6 @@ function height(chart, width) {
   if (chart.kind === "HEAT_MAP") {
     const rows = chart.y.categories.length;
     return 130 + (isDense(chart) ? Math.min(24 * rows, Math.max(240, 3 * rows)) : 36 * rows) + "px";
-  }
-  if (chart.kind === "PARALLEL") {
-    return width < NARROW_SCREEN ? 100 + 64 * chart.axes.length + "px" : "";
   }
   if (!isHorizontal(chart)) {
     return "";

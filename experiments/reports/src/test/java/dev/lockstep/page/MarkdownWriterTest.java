@@ -66,7 +66,6 @@ class MarkdownWriterTest {
                         | 7 | 3 |  |
                         """);
         assertThat(markdown(Pages.multiples())).contains("### Over loss", "### LAN", "### WAN", "300 (200 to 400)");
-        assertThat(markdown(Pages.parallel())).contains("draws its 2 lines");
     }
 
     @Test
