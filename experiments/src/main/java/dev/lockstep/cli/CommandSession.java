@@ -143,7 +143,7 @@ public final class CommandSession {
     }
 
     /** Returns whether {@code --summary} was given. */
-    public boolean isSummary() {
+    private boolean isSummary() {
         return summary.enabled;
     }
 

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.scenario.NoteCounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,6 +56,23 @@ class ArchitectureTest {
                         .noneMatch(owner -> parts.contains(owner.getSimpleName())
                                 || owner.tryGetMethod("examined").isPresent()))
                 .isEmpty();
+    }
+
+    /** Stored rows are no runs, so a comparison of two directories reads their notes itself. */
+    @Test
+    void onlyTheLogOfRunsCountsNotes() {
+        assertThat(ourClasses.get(NoteCounts.class).getConstructorCallsToSelf())
+                .extracting(call -> call.getOriginOwner().getSimpleName())
+                .containsOnly("RunLog", "StoredNotes");
+    }
+
+    @Test
+    void noCommandOfAStudyCollectsItsOwnRuns() {
+        assertThat(ourClasses.stream().filter(type -> type.getPackageName().equals("dev.lockstep.cli.study")))
+                .isNotEmpty()
+                .flatExtracting(JavaClass::getConstructorCallsFromSelf)
+                .extracting(call -> call.getTargetOwner().getSimpleName())
+                .doesNotContain("RunLog", "UndecidedRuns");
     }
 
     @TestFactory

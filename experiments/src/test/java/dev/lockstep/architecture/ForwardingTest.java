@@ -57,6 +57,9 @@ class ForwardingTest {
             new Exemption(
                     "(.+Output|BottleneckAnalysis|SweepAnalysis).ended .*",
                     "its analyses take runs in order, from completed()"),
+            new Exemption(
+                    "(.+Output|BottleneckAnalysis|SweepAnalysis|SweepFolder.Both|UndecidedRuns).rejected .*",
+                    "takes a rejected run like any other, from completed()"),
             new Exemption("(Simulation|Partitions?)\\..*", "refers to other partitions, and does not stand in for one"),
             new Exemption(
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",

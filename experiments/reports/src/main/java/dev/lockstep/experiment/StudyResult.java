@@ -9,7 +9,6 @@ import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.store.ConsoleText;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -84,29 +83,7 @@ public abstract class StudyResult<R extends StudyResult<R>> {
         return text(this::print);
     }
 
-    /** Returns the outcome. The default serves the results that still assemble each format separately. */
-    Outcome outcome() {
-        Outcome outcome =
-                Outcome.former(summary(), this::printDetails, this::page).revisions(runtimeRevisions());
-        Summary.linesOf(this::printHeading).forEach(outcome.summary()::setUp);
-        return outcome;
-    }
-
-    void printHeading(PrintStream out) {}
-
-    Summary summary() {
-        return outcome().summary();
-    }
-
-    void printDetails(PrintStream out) {}
-
-    Page page(String command) {
-        return outcome().page(command);
-    }
-
-    Collection<Integer> runtimeRevisions() {
-        return outcome().revisions();
-    }
+    abstract Outcome outcome();
 
     Optional<String> whyNotPassed() {
         return outcome().status() == Outcome.Status.PASSED
@@ -120,7 +97,7 @@ public abstract class StudyResult<R extends StudyResult<R>> {
     }
 
     final Page page() {
-        return page("# run the Java method " + caller);
+        return outcome().page("# run the Java method " + caller);
     }
 
     static String text(Consumer<PrintStream> printer) {

@@ -3,12 +3,7 @@ package dev.lockstep.report;
 import com.google.common.collect.Maps;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
-import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
 import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.NoteCounts.Count;
@@ -90,19 +85,6 @@ public final class NoteReport {
                 .distinct()
                 .toList();
         return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
-    }
-
-    /** Returns the page with the conditions and notes appended to its first section. */
-    public Page on(Page page) {
-        List<Section> sections = new ArrayList<>(page.sections());
-        List<Block> blocks = new ArrayList<>(sections.get(0).blocks());
-        List<Fact> facts = facts();
-        if (!facts.isEmpty()) {
-            blocks.add(new Facts(facts));
-        }
-        notes().forEach(note -> blocks.add(new Prose(note)));
-        sections.set(0, new Section(sections.get(0).heading(), blocks));
-        return new Page(page.title(), page.subtitle(), sections);
     }
 
     /** Returns a JSON report with the {@link #fields} added, if it is an object. */

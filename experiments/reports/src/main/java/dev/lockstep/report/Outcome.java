@@ -18,11 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a study, for every entry point and format: a {@link Summary}, the details that follow it, and the fields of the
@@ -52,7 +50,6 @@ public final class Outcome {
     private Supplier<?> json = Map::of;
     private RunLog log = new RunLog(List.of());
     private Optional<Verdict> ofChecks = Optional.empty();
-    private @Nullable Function<String, Page> formerPage;
     private Optional<String> fingerprint = Optional.empty();
     private boolean toleratesFailures;
     private Optional<String> whyNoVerdict = Optional.empty();
@@ -63,14 +60,6 @@ public final class Outcome {
     Outcome(String title, Report details) {
         this.title = title;
         this.details = details;
-    }
-
-    /** Wraps an output that still assembles each format separately. */
-    public static Outcome former(Summary summary, Consumer<PrintStream> details, Function<String, Page> page) {
-        Outcome outcome = new Outcome("", new Report(Report.RESULT).textOnly(Summary.linesOf(details)));
-        outcome.summary.with(summary);
-        outcome.formerPage = page;
-        return outcome;
     }
 
     /** Returns the summary, to which a study adds its answer. A verdict of the tone {@link Tone#BAD} fails the study. */
@@ -245,9 +234,6 @@ public final class Outcome {
 
     /** Returns the page, without its provenance; {@code command} reproduces it. */
     public Page page(String command) {
-        if (formerPage != null) {
-            return formerPage.apply(command);
-        }
         List<Section> checks = new RunLogReport(log).section().stream().toList();
         return details.page(
                 title, String.join("\n", summary.setUpLines(Layout.LEADING)), summary.blocks(), checks, command);

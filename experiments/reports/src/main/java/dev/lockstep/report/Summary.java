@@ -12,8 +12,6 @@ import dev.lockstep.page.Table;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -317,43 +315,5 @@ public final class Summary {
             }
         }
         return kept;
-    }
-
-    // The remaining methods serve the outputs that do not yet have an Outcome.
-
-    /** Returns a summary with the verdict of several runs, and the enabled checks that did not pass in all of them. */
-    public static Summary of(CheckSummary checks) {
-        return new Summary().verdict(Verdicts.of(checks, "runs")).checks(checks);
-    }
-
-    Summary checks(CheckSummary checks) {
-        return results(TextWriter.lines(
-                new Facts(Stream.of(CheckStatus.FAILED, CheckStatus.UNDECIDED, CheckStatus.NOT_RUN)
-                        .flatMap(status -> RunLogReport.checks(checks, status).items().stream())
-                        .toList())));
-    }
-
-    public Summary results(List<String> lines) {
-        lines.forEach(text -> answer(new Preformatted("", text + "\n")));
-        return this;
-    }
-
-    Summary results(TextTable table) {
-        return table.isEmpty() ? this : results(List.of("", table.toString(), ""));
-    }
-
-    public Summary with(Summary command) {
-        verdicts.addAll(0, command.verdicts);
-        findings.addAll(command.findings);
-        answer.addAll(command.answer);
-        return this;
-    }
-
-    public List<String> lines() {
-        return Stream.concat(Stream.of(""), lines(Layout.LEADING, "").stream()).toList();
-    }
-
-    public void print(PrintStream out) {
-        lines().forEach(out::println);
     }
 }

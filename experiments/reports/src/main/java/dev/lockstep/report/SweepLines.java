@@ -2,20 +2,12 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
-import dev.lockstep.page.Tone;
-import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
@@ -25,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The closing lines shared by all commands that run a sweep. */
 public final class SweepLines {
@@ -90,25 +83,11 @@ public final class SweepLines {
 
     /** Prints the outcome of each check, the runs that failed or are undecided, and the verdict. */
     public static void printChecks(SweepResult result, PrintStream out) {
-        printFindings(result, out);
-        if (Verdicts.of(result).tone() == Tone.GOOD) {
-            out.println(Verdicts.of(result).text());
-        }
-    }
-
-    /**
-     * Like {@link #printChecks}, but omits a passing verdict, which would appear to overrule the command's own verdict.
-     */
-    @Internal
-    public static void printFindings(SweepResult result, PrintStream out) {
-        CheckText.lines(result.checks()).forEach(out::println);
         RunLogReport runs = new RunLogReport(RunLog.of(result));
-        runs.violations().forEach(out::println);
-        runs.undecided().forEach(out::println);
-        Verdict verdict = Verdicts.of(result);
-        if (verdict.tone() != Tone.GOOD) {
-            out.println(verdict.text());
-        }
+        Stream.of(runs.details(), runs.violations(), runs.undecided())
+                .flatMap(List::stream)
+                .forEach(out::println);
+        out.println(Verdicts.of(result).text());
     }
 
     /**
@@ -122,20 +101,5 @@ public final class SweepLines {
                 "capsule  " + capsule,
                 "explain  " + command.apply(CommandForm.explainArguments(capsule)),
                 "replay   " + command.apply(List.of("replay", CommandForm.operand(capsule.toString()))));
-    }
-
-    static Page withChecks(Page page, CheckSummary checks, List<String> undecided) {
-        List<Section> sections = new ArrayList<>(page.sections());
-        List<Block> first = new ArrayList<>(sections.get(0).blocks());
-        Verdict verdict = Verdicts.of(checks, "runs");
-        if (verdict.tone() != Tone.GOOD && !first.contains(verdict)) {
-            first.add(0, verdict);
-        }
-        first.add(Verdicts.table(checks));
-        sections.set(0, new Section(sections.get(0).heading(), first));
-        if (!undecided.isEmpty()) {
-            sections.add(1, Section.of(Report.UNDECIDED, new Prose(String.join("\n", undecided))));
-        }
-        return new Page(page.title(), page.subtitle(), sections);
     }
 }

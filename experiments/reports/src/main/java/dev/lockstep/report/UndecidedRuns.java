@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.page.Page;
+import dev.lockstep.page.Section;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.results.CheckText;
@@ -8,8 +9,10 @@ import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Aggregates the checks and notes of a search, and retains the first undecided runs. The result does not
@@ -51,9 +54,19 @@ public final class UndecidedRuns implements SweepSink {
         json.putAll(report().fields());
     }
 
-    /** Returns the page with the table of checks and the undecided runs added. */
+    /** Returns the page with the verdict, the undecided runs, the notes and the table of checks added. */
     public Page on(Page page) {
-        return SweepLines.withChecks(new NoteReport(log.notes()).on(page), log.checks(), report().undecided());
+        List<Section> sections = new ArrayList<>(page.sections());
+        Summary summary = new Outcome("", new Report(Report.RESULT)).with(log).summary();
+        Section first = sections.get(0);
+        sections.set(
+                0,
+                new Section(
+                        first.heading(),
+                        Stream.concat(summary.blocks().stream(), first.blocks().stream())
+                                .toList()));
+        report().section().ifPresent(checks -> sections.add(1, checks));
+        return new Page(page.title(), page.subtitle(), sections);
     }
 
     private RunLogReport report() {

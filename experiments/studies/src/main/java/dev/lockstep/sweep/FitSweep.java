@@ -34,11 +34,6 @@ public final class FitSweep {
         this.cells = new FitCells(isEnabled ? best.plan().cells() : List.of());
     }
 
-    /** Returns the plan of the sweep under the best fit. */
-    public SweepPlan firstPlan() {
-        return best.plan();
-    }
-
     public FitCells cells() {
         return cells;
     }
