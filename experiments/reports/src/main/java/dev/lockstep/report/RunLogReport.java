@@ -59,7 +59,7 @@ final class RunLogReport {
                     .filter(check -> undecided.stream().noneMatch(line -> line.contains(check.name())))
                     .toList();
             summary.undecided(TextWriter.lines(checks(new CheckSummary(checks.runs(), unnamed), CheckStatus.UNDECIDED)))
-                    .findings(TextWriter.lines(checks(checks, CheckStatus.NOT_RUN)));
+                    .answer(checks(checks, CheckStatus.NOT_RUN));
         }
         summary.thresholds(log.thresholds()).notes(notes.notes());
     }

@@ -128,11 +128,13 @@ public final class Summary {
 
     /** Adds the table, or text that belongs to it. {@link Preformatted} text must already fit a screen. */
     public Summary answer(Block block) {
-        answer.add(block);
+        if (!block.equals(Facts.of())) {
+            answer.add(block);
+        }
         return this;
     }
 
-    /** Adds a table, unless it has no faults. */
+    /** Adds a table, unless it has no rows. */
     public Summary answer(TextTable table) {
         keyColumns = table.keyColumns();
         return table.isEmpty() ? this : answer(table.toTable());

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.page.Fact;
-import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
+import dev.lockstep.page.Folded;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunNote.Kind;
@@ -43,11 +41,7 @@ class NoteReportTest {
 
         assertThat(report.notes()).singleElement().asString().contains("in 2 of 3 runs of a");
         String line = report.notes().get(0);
-        assertThat(report.on(new Page("t", "", List.of(Section.of("s"))))
-                        .sections()
-                        .get(0)
-                        .blocks())
-                .containsExactly(new Prose(line));
+        assertThat(new Summary().notes(report.notes()).blocks()).containsExactly(new Folded("1 note", List.of(line)));
         assertThat(LockstepMapper.json().write(report.inJson(Map.of())))
                 .containsOnlyOnce(line.substring(NoteText.PREFIX.length()))
                 .contains("\"runs\":2,\"ofRuns\":3");

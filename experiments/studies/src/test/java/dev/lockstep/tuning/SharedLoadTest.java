@@ -39,7 +39,7 @@ class SharedLoadTest {
                         FILE,
                         1,
                         ProgressListener.NONE,
-                        run -> ran.add(run.cell().scenario()))
+                        setting -> run -> ran.add(run.cell().scenario()))
                 .sampling(0)
                 .run();
 
