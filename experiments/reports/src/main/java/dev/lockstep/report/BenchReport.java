@@ -266,12 +266,13 @@ public final class BenchReport {
     /** Formats the success rate over the operations of all cases. */
     private String succeeded() {
         double succeeded = total("operationsSucceeded");
-        double invoked = invoked();
+        // as in the metric succeeded, an operation that is in flight at the end has not failed
+        double invoked = invoked() - total("operationsPending");
         return invoked == 0
                 ? "no operations"
                 : String.format(
                         Locale.ROOT,
-                        "%.3f %% of %,.0f operations of all cases",
+                        "%.3f %% of %,.0f operations that ended, in all cases",
                         PERCENT * succeeded / invoked,
                         invoked);
     }

@@ -122,8 +122,7 @@ public final class SaturationReport {
         }
         return failing.isEmpty()
                 ? "at least " + rate(passing.getAsDouble()) + " op/s"
-                : rate(passing.getAsDouble()) + " to " + rate(failing.getAsDouble())
-                        + " op/s: the first passes and the second fails, with every seed";
+                : rate(passing.getAsDouble()) + " op/s passes, " + rate(failing.getAsDouble()) + " op/s fails";
     }
 
     /** Names the bounds that the failing rates crossed. */
@@ -260,10 +259,10 @@ public final class SaturationReport {
         return point.measures().get(RunFigures.OPERATIONS_PER_SECOND_HELD);
     }
 
-    /** Describes resource utilization at the highest load that meets the bounds with most seeds. */
+    /** Describes resource utilization at the highest load of the curve that is within the capacity. */
     String busiest() {
         LoadPoint point = result.curve().stream()
-                .filter(one -> 2 * one.kept() > one.runs())
+                .filter(one -> one.rate() <= result.sustainedRate().orElseThrow())
                 .reduce((lower, higher) -> higher)
                 .orElse(result.curve().get(0));
         List<String> uses = new ArrayList<>();

@@ -55,8 +55,8 @@ public final class CapacityTask implements StudyTask {
         if (more > 0) {
             StudyRunner.announceFits(more + (more == 1 ? " more search" : " more searches"), entry);
         }
-        ProgressListener listener =
-                ProgressListener.both(ProgressListener.cancellingWhen(() -> isStopped), log.polling());
+        ProgressListener listener = ProgressListener.both(
+                ProgressListener.cancellingWhen(() -> isStopped), ProgressListener.polling(log.polling()::poll));
         best = entry.expendable(() -> searches.run(
                 workers,
                 listener,

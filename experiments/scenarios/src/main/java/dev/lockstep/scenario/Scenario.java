@@ -394,6 +394,7 @@ public record Scenario(
                     + " has the behaviour and defaults of an earlier release; the latest is " + RuntimeRevision.LATEST);
         }
         DefaultWorkload.note(this).ifPresent(notes::add);
+        notes.addAll(PlacementNotes.ofRepeatedRoles(faults));
         notes.addAll(TraceRepeats.asIn(effectiveRevision(), workload).notes(duration));
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), options, workload).ifPresent(notes::add);

@@ -73,7 +73,7 @@ class SaturateCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
                 .startsWith("server: ")
-                .containsPattern("\ncapacity     9[89]\\d to 1,0\\d\\d op/s: the first passes")
+                .containsPattern("\ncapacity     9[89]\\d op/s passes, 1,0\\d\\d op/s fails")
                 .contains("bounds       succeeded>=95%\n", "limited by   throughput near the offered load\n")
                 .containsPattern(
                         "saturation   (9[89]|1,0[01])\\d(\\.\\d)? operations/s: the mean of the seeds' passing rates")

@@ -64,7 +64,7 @@ public final class OfferedLoad {
         return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
     }
 
-    /** Returns whether the window opened less than one latency after a steady load began, or stopped waiting for the cluster. */
+    /** Returns whether the window opened less than one latency after a steady load began, or stopped waiting for the cluster. That is the lowest latency, because overload raises the others. */
     private static boolean mayHaveFilledIn(WindowResult window, Scenario scenario, RunResult result) {
         double heldSeconds = scenario.workload().awaitsCluster()
                 ? result.measures().getOrDefault(Availability.STARTUP, 0).doubleValue()
@@ -72,7 +72,7 @@ public final class OfferedLoad {
         double loadedMillis = (window.fromSeconds() - heldSeconds) * 1e3
                 - scenario.workload().start().toMillis();
         return scenario.workload().isSteady()
-                && loadedMillis < window.requests().latency().maxMillis();
+                && loadedMillis < window.requests().latency().minMillis();
     }
 
     /**

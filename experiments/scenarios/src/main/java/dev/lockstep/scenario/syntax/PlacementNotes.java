@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
@@ -158,6 +159,17 @@ public final class PlacementNotes {
         return IntStream.range(0, scenario.groups())
                 .mapToObj(group -> regions.regionOf(group * groupSize + position, cluster))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns a note for each role that one fault names twice, because both mean the same node. */
+    public static List<String> ofRepeatedRoles(FaultPlan plan) {
+        return plan.faults().stream()
+                .flatMap(fault -> fault.targets().stream()
+                        .filter(target -> target.isRole() && Collections.frequency(fault.targets(), target) > 1))
+                .distinct()
+                .map(role -> "a fault names " + role
+                        + " twice, and both are the same node; use node ids or a share such as 40% for several")
                 .toList();
     }
 }
