@@ -9,6 +9,7 @@ import dev.lockstep.cli.Lockstep;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.metric.Metrics;
 import dev.lockstep.report.Summary;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -157,6 +158,17 @@ class BaselineGateTest {
             assertThatIllegalStateException().isThrownBy(result::differences);
         }
         assertThat(file()).hasContent(text);
+    }
+
+    @Test
+    void aCellInWhichNothingWasCheckedIsNotSaved() {
+        Experiment halfChecked = ECHO.vary(
+                "checked",
+                List.of(true, false),
+                (scenario, isChecked) -> isChecked ? scenario : scenario.checks(Checks.none()));
+
+        assertFails(halfChecked.saveBaseline(file()), "BASELINE NOT SAVED");
+        assertThat(file()).doesNotExist();
     }
 
     @Test

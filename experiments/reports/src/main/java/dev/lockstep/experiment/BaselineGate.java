@@ -19,7 +19,6 @@ import dev.lockstep.report.SweepOutput;
 import dev.lockstep.runner.JavaEntryPoint;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.runner.SweepTask;
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import java.nio.file.Files;
@@ -74,7 +73,7 @@ final class BaselineGate {
         BaselineRecorder recorder = new BaselineRecorder(execution.plan());
         SweepOutput output = new BaselineSaveOutput(
                 new GridOutput(execution, choice.names()), recorder, file.toString(), (result, summary) -> {
-                    if (result.checks().status() != CheckStatus.PASSED) {
+                    if (!result.checks().allPassed()) {
                         summary.verdict(
                                 new Verdict(Tone.BAD, "BASELINE NOT SAVED, because not all checks passed: " + file));
                         return Optional.empty();
@@ -121,7 +120,7 @@ final class BaselineGate {
                     .notes(List.of(
                             "note: only 'lockstep baseline compare' compares the real CPU time in the baseline"));
         }
-        if (outcome.status() != Outcome.Status.PASSED && outcome.log().checks().status() == CheckStatus.PASSED) {
+        if (outcome.status() != Outcome.Status.PASSED && outcome.log().checks().allPassed()) {
             outcome.summary().commands(List.of("baseline     " + file, "to accept    " + HOW_TO_SAVE));
         }
         return new BaselineResult(outcome, comparison.cases());

@@ -5,7 +5,6 @@ import dev.lockstep.bench.Change;
 import dev.lockstep.bench.MetricNote;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.report.Outcome;
-import dev.lockstep.scenario.CheckStatus;
 import java.util.List;
 
 /**
@@ -34,7 +33,7 @@ public final class BaselineResult extends StudyResult<BaselineResult> {
      * @throws IllegalStateException if the baseline was saved instead of compared, or a check failed or remained undecided
      */
     public List<Difference> differences() {
-        if (outcome.log().checks().status() != CheckStatus.PASSED) {
+        if (!outcome.log().checks().allPassed()) {
             throw new IllegalStateException(outcome.explanation());
         }
         if (cases.isEmpty()) {

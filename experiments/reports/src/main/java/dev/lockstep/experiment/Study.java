@@ -74,7 +74,11 @@ public final class Study extends StudyResult<Study> {
         if (parts.isEmpty()) {
             outcome.undecided(EMPTY);
         } else if (outcome.summary().verdicts().isEmpty()) {
-            outcome.summary().verdict(new Verdict(Tone.GOOD, "all results passed"));
+            outcome.summary()
+                    .verdict(
+                            whyNotPassed().isEmpty()
+                                    ? new Verdict(Tone.GOOD, "all results passed")
+                                    : new Verdict(Tone.WARNING, "not all results passed"));
         }
         return outcome;
     }

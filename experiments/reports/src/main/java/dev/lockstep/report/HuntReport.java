@@ -7,8 +7,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.runlog.RunLog;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
@@ -247,10 +245,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (failures > 0) {
             return "CHECKS FAILED in " + failures + (failures == 1 ? " way" : " ways");
         }
-        CheckSummary checks = hunt.checks();
-        boolean allPassed =
-                checks.status() == CheckStatus.PASSED && checks.runs().notRun() == 0;
-        return allPassed ? "no check failed" : CheckText.verdict(checks, "runs");
+        return hunt.checks().allPassed() ? "no check failed" : CheckText.verdict(hunt.checks(), "runs");
     }
 
     private String ofRuns() {

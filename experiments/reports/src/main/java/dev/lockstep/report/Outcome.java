@@ -9,6 +9,7 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.threshold.ThresholdOutcome;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -173,11 +174,14 @@ public final class Outcome {
                     ? Status.NO_VERDICT
                     : Status.FAILED;
         }
-        return isUndecided
-                        || ofChecks.filter(verdict -> verdict.tone() != Tone.GOOD)
-                                .isPresent()
-                ? Status.UNDECIDED
-                : Status.PASSED;
+        return !isUndecided && isEstablished() ? Status.PASSED : Status.UNDECIDED;
+    }
+
+    /** The absence of a bad verdict is no pass: something must have been checked, and every threshold evaluated. */
+    private boolean isEstablished() {
+        Stream<Verdict> evidence = ofChecks.isPresent() ? ofChecks.stream() : summary.verdicts().stream();
+        return evidence.anyMatch(verdict -> verdict.tone() == Tone.GOOD)
+                && log.thresholds().outcomes().stream().allMatch(ThresholdOutcome::isKept);
     }
 
     /** Returns the verdicts that are not good, and what explains them. */

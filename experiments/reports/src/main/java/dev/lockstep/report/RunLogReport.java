@@ -61,6 +61,7 @@ final class RunLogReport {
             summary.undecided(TextWriter.lines(checks(new CheckSummary(checks.runs(), unnamed), CheckStatus.UNDECIDED)))
                     .answer(checks(checks, CheckStatus.NOT_RUN));
         }
+        log.whyUnsaved().ifPresent(reason -> summary.findings(List.of("no capsule: " + reason)));
         summary.thresholds(log.thresholds()).notes(notes.notes());
     }
 

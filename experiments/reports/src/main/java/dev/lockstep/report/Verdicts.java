@@ -39,8 +39,7 @@ final class Verdicts {
      * @param noun the word for the runs, such as {@code trials}
      */
     static Verdict of(CheckSummary summary, String noun) {
-        boolean isPartial =
-                summary.status() == CheckStatus.PASSED && summary.runs().notRun() > 0;
+        boolean isPartial = summary.status() == CheckStatus.PASSED && !summary.allPassed();
         return new Verdict(isPartial ? Tone.WARNING : tone(summary.status()), CheckText.verdict(summary, noun));
     }
 

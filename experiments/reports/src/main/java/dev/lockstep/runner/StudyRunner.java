@@ -1,5 +1,6 @@
 package dev.lockstep.runner;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.runlog.RunLog;
@@ -41,7 +42,11 @@ public final class StudyRunner {
                         .commands(SweepLines.replay(
                                 first.getValue(),
                                 arguments -> entry.command(first.getKey().cell().scenario(), arguments))));
-        outcome.repeating(log, run -> repeat(run, log.capsules()));
+        try {
+            outcome.repeating(log, run -> repeat(run, log.capsules()));
+        } catch (InvalidInputException unwritable) {
+            outcome.summary().findings(List.of("cannot repeat the worst run: " + unwritable.getMessage()));
+        }
         outcome.with(log)
                 .revisions(scenarios.stream().map(Scenario::effectiveRevision).toList());
         entry.end(plan, outcome);

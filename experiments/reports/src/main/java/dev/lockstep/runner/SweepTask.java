@@ -156,7 +156,7 @@ public final class SweepTask implements StudyTask {
                                         .map(cell -> fits.range(cell, metric)))
                                 .toList())
                 .addTo(outcome);
-        outcome.summary().notes(execution.versionNotes());
+        outcome.summary().findings(execution.versionNotes());
         return outcome.fingerprint(all.fingerprint());
     }
 

@@ -150,6 +150,12 @@ public record CheckSummary(Counts runs, List<Total> checks) {
         return new CheckSummary(runs.plus(other.runs), List.copyOf(totals.values()));
     }
 
+    /** Returns whether there are runs and each has passed. {@link #status} also passes if nothing was checked in some. */
+    @Internal
+    public boolean allPassed() {
+        return runs.passed() > 0 && runs.passed() == runs.total();
+    }
+
     /** Returns the verdict over all runs. */
     public CheckStatus status() {
         return runs.status();

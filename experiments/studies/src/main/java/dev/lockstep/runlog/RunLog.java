@@ -1,6 +1,7 @@
 package dev.lockstep.runlog;
 
 import dev.lockstep.check.Undecided;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -61,6 +62,7 @@ public final class RunLog {
     private final NoteCounts notes = new NoteCounts();
     private final NavigableMap<RunId, FailedRun> failed = new TreeMap<>(ORDER);
     private final NavigableMap<RunId, Path> saved = new TreeMap<>(ORDER);
+    private final NavigableMap<RunId, String> unsaved = new TreeMap<>(ORDER);
     private final NavigableMap<RunId, UndecidedRun> undecided = new TreeMap<>(ORDER);
     private final Map<String, RunId> worstByName = new LinkedHashMap<>();
     private CheckSummary checks = CheckSummary.EMPTY;
@@ -197,20 +199,24 @@ public final class RunLog {
 
     /**
      * Returns the sink for the search in one row. A probe that the search rejected says nothing about the result, so it adds no
-     * note and no undecided check. A failed check still counts.
+     * note and no undecided check. A failed check still counts. The sinks of a log call {@code next} one at a time.
      */
     public SweepSink within(Cell row, String qualifier, SweepSink next) {
         return new SweepSink() {
             @Override
             public void completed(SweepRun run) {
-                next.completed(run);
-                add(row, inside(row, run.cell()), run.result(), run.capsule(), qualifier);
+                synchronized (RunLog.this) {
+                    next.completed(run);
+                    add(row, inside(row, run.cell()), run.result(), run.capsule(), qualifier);
+                }
             }
 
             @Override
             public void rejected(SweepRun run) {
-                next.completed(run);
-                addRejected(inside(row, run.cell()), run, qualifier);
+                synchronized (RunLog.this) {
+                    next.completed(run);
+                    addRejected(inside(row, run.cell()), run, qualifier);
+                }
             }
         };
     }
@@ -243,7 +249,11 @@ public final class RunLog {
             list(undecided, id, new UndecidedRun(cell, result.seed(), result.undecided()));
         }
         if (capsule != null && capsules != null) {
-            list(saved, id, capsule.write(capsules, qualifier));
+            try {
+                list(saved, id, capsule.write(capsules, qualifier));
+            } catch (InvalidInputException unwritable) {
+                list(unsaved, id, String.valueOf(unwritable.getMessage()));
+            }
         }
     }
 
@@ -267,7 +277,11 @@ public final class RunLog {
 
     /** Returns the key of a row in {@link #notes} and in JSON, which is empty if the study has no parameters. */
     public static String key(Cell row) {
-        return row.parameters().isEmpty() ? "" : row.parameters().getOrDefault(LABEL, row.text());
+        Map<String, String> parameters = row.parameters();
+        // a user's grid may have a parameter of that name among others
+        return parameters.isEmpty()
+                ? ""
+                : parameters.size() > 1 ? row.text() : parameters.getOrDefault(LABEL, row.text());
     }
 
     /** Returns the name of the row that has this {@link #key}. */
@@ -338,6 +352,11 @@ public final class RunLog {
     /** Returns the capsules of the first failed runs. */
     public synchronized Map<RunId, Path> saved() {
         return new LinkedHashMap<>(saved);
+    }
+
+    /** Returns why the first capsule that could not be written was not. */
+    public synchronized Optional<String> whyUnsaved() {
+        return unsaved.values().stream().findFirst();
     }
 
     /** Returns the worst run of each threshold that was crossed. */

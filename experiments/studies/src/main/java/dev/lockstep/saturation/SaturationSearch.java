@@ -7,9 +7,12 @@ import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +44,7 @@ public final class SaturationSearch {
     /**
      * Creates a search that also reports its runs.
      *
-     * @param sink receives the runs one at a time, in completion order, from any thread
+     * @param sink receives the runs on the calling thread, in an order that does not depend on the workers
      */
     public SaturationSearch(SaturationPlan plan, int workers, ProgressListener progress, SweepSink sink) {
         this.sink = sink;
@@ -83,7 +86,7 @@ public final class SaturationSearch {
 
     private List<Found> findAll() {
         List<Found> found = new ArrayList<>();
-        Found first = find(plan.seeds().at(0), 0, lattice.stepsPerDoubling());
+        Found first = find(plan.seeds().at(0), 0, lattice.stepsPerDoubling(), this::count);
         found.add(first);
         int guess = Math.max(
                 plan.firstStep(), Math.min(plan.lastStep(), first.frontier().lastPassing()));
@@ -94,26 +97,33 @@ public final class SaturationSearch {
     /** The search result for one seed. */
     private record Found(Frontier frontier, SeedSaturation seed) {}
 
+    /** Counts the probes seed by seed, so that those after a failure never count, however far their workers have come. */
     private List<Found> findOthers(int guess) {
         OrderedExecutor<Found> pool = new OrderedExecutor<>("saturation-worker", workers);
+        Deque<List<Probe>> probesBySeed = new ArrayDeque<>();
         try {
             for (int index = 1; index < plan.seeds().count(); index++) {
                 long seed = plan.seeds().at(index);
-                pool.submit(() -> find(seed, guess, 1));
+                List<Probe> ofSeed = new ArrayList<>();
+                probesBySeed.add(ofSeed);
+                pool.submit(() -> find(seed, guess, 1, ofSeed::add));
             }
             List<Found> found = new ArrayList<>();
             while (pool.pending() > 0) {
                 found.add(pool.take());
+                probesBySeed.remove().forEach(this::count);
             }
             return found;
+        } catch (SaturationFailedException failure) {
+            probesBySeed.remove().forEach(this::count);
+            throw failure;
         } finally {
-            // the sink must receive no run after the search has returned or thrown
             isOver = true;
             pool.closeAndWait();
         }
     }
 
-    private Found find(long seed, int guess, int stride) {
+    private Found find(long seed, int guess, int stride, Consumer<Probe> probed) {
         ProgressListener cancelling = ProgressListener.both(
                 ProgressListener.cancellingWhen(() -> isOver), ProgressListener.polling(progress::poll));
         List<Integer> tried = new ArrayList<>();
@@ -123,7 +133,7 @@ public final class SaturationSearch {
                     Probe probe = Probe.of(plan, lattice.rate(step), seed, cancelling);
                     tried.add(step);
                     crossed.add(probe.violated());
-                    count(probe.run(), probe.violated().isEmpty());
+                    probed.accept(probe);
                     // At other rates, an empty window means overload or too few arrivals.
                     if (step == guess && guess > plan.firstStep()) {
                         probe.requireWindow();
@@ -163,7 +173,11 @@ public final class SaturationSearch {
         return steps[steps.length / 2];
     }
 
-    private synchronized void count(SweepRun run, boolean passes) {
+    private void count(Probe probe) {
+        count(probe.run(), probe.violated().isEmpty());
+    }
+
+    private void count(SweepRun run, boolean passes) {
         if (passes) {
             sink.completed(run);
         } else {
