@@ -13,6 +13,7 @@ import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -184,7 +185,7 @@ public final class GossipDemers implements CatalogEntry {
     }
 
     private static String interval(Estimate estimate) {
-        return estimate.text(RumorTheory::decimals);
+        return EstimateText.spelledOut(estimate, 1, "");
     }
 
     /**

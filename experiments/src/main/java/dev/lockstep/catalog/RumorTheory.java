@@ -13,6 +13,7 @@ import dev.lockstep.gossip.theory.RoundsToAll;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -147,7 +148,7 @@ final class RumorTheory {
         }
         int n = scenario.nodes();
         String rounds = "rounds to all";
-        String mean = trials.estimate("tLastCycles").text(RumorTheory::decimals);
+        String mean = EstimateText.spelledOut(trials.estimate("tLastCycles"), 1, "");
         boolean isChain =
                 options.timing() == Timing.SYNCHRONOUS && options.fanOut() == 1 && options.connectionLimit() == 0;
         if (isChain && n <= RoundsToAll.LARGEST) {
@@ -175,7 +176,7 @@ final class RumorTheory {
 
     private void add(String figure, String measure, double expected, String by) {
         Estimate estimate = trials.estimate(measure);
-        table.row(figure, estimate.text(RumorTheory::decimals), decimals(expected), by);
+        table.row(figure, EstimateText.spelledOut(estimate, 1, ""), decimals(expected), by);
     }
 
     /** Formats a value with four decimal places, or in scientific notation if it is below 0.001. */

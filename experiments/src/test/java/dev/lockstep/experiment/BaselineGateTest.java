@@ -167,7 +167,7 @@ class BaselineGateTest {
                 List.of(true, false),
                 (scenario, isChecked) -> isChecked ? scenario : scenario.checks(Checks.none()));
 
-        assertFails(halfChecked.saveBaseline(file()), "BASELINE NOT SAVED");
+        assertFails(halfChecked.saveBaseline(file()), "BASELINE NOT SAVED", "nothing was checked");
         assertThat(file()).doesNotExist();
     }
 

@@ -66,7 +66,7 @@ public final class FaultNotes {
     }
 
     /** Returns the JSON field that counts the faults without effect, if there are any. */
-    public static Map<String, Object> fields(NoteCounts noteCounts) {
+    static Map<String, Object> fields(NoteCounts noteCounts) {
         List<Count> counts = noteCounts.ineffectiveFaults();
         return counts.isEmpty() ? Map.of() : Map.of("faultsWithoutEffect", counts);
     }

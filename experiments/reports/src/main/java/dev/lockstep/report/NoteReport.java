@@ -1,7 +1,6 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.Maps;
-import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Fact;
 import dev.lockstep.scenario.IneffectiveFaults;
@@ -85,11 +84,6 @@ public final class NoteReport {
                 .distinct()
                 .toList();
         return marks.isEmpty() ? "" : marks.get(0) + (marks.size() == 1 ? "" : " +" + (marks.size() - 1));
-    }
-
-    /** Returns a JSON report with the {@link #fields} added, if it is an object. */
-    public Object inJson(Object report) {
-        return new ExtendedObject(report, fields());
     }
 
     /** Returns the JSON fields that have content. */

@@ -10,6 +10,7 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.EstimateText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -144,7 +145,7 @@ final class OperationStatistics {
                 Locale.ROOT,
                 "steady state from %s s (MSER-5): mean latency %s ms (95 %% CI, %d batch means), p99 %s ms%s",
                 row("start of the steady state, by MSER-5 (s)", "%.1f", steady.fromSeconds()),
-                row("steady mean latency, with its 95 % CI (ms)", "%s", mean.text(ReportNumbers::thousandths)),
+                row("steady mean latency, with its 95 % CI (ms)", "%s", EstimateText.of(mean)),
                 steady.batches(),
                 millis("steady p99 latency", steady.latency().p99Millis()),
                 steady.settled() ? "" : "; not converged: the run is too short or not stationary"));

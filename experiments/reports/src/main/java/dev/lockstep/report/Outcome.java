@@ -140,16 +140,21 @@ public final class Outcome {
                         ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
                         : verdict);
         ofChecks.ifPresent(summary::verdict);
-        report.addTo(summary.violations(report.violations()), report.undecided());
-        return fields(report.fields());
+        summary.violations(report.violations());
+        return fields(report.checkFields()).with(report, report.undecided());
     }
 
-    /** Like {@link #with(RunLog)}, for a result that has its own words for its checks, and adds its violations itself. */
+    /** Like {@link #with(RunLog)}, for a result that has its own words and fields for its checks, and adds its violations itself. */
     Outcome with(RunLog runs, Verdict verdict, List<String> undecided) {
         log = runs;
         ofChecks = Optional.of(verdict);
-        new RunLogReport(runs).addTo(summary.verdict(verdict), undecided);
-        return this;
+        summary.verdict(verdict);
+        return with(new RunLogReport(runs), undecided);
+    }
+
+    private Outcome with(RunLogReport report, List<String> undecided) {
+        report.addTo(summary, undecided);
+        return fields(report.fields());
     }
 
     /** Adds the command that repeats the worst run of each threshold that was crossed. */

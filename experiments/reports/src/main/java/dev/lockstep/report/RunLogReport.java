@@ -153,15 +153,20 @@ final class RunLogReport {
         return new Facts(facts);
     }
 
-    /** Returns {@code checks}, {@code undecided} (a number of runs), {@code undecidedRuns} (the first of them), and the notes. */
+    /** Returns the JSON fields of every result, except the {@link #checkFields}. */
     Map<String, Object> fields() {
+        return notes.fields();
+    }
+
+    /** Returns {@code checks}, {@code undecided} (a number of runs) and {@code undecidedRuns} (the first of them). */
+    Map<String, Object> checkFields() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("checks", checks);
         json.put("undecided", checks.runs().undecided());
         json.put(
                 "undecidedRuns",
                 log.undecided().stream().map(RunLogReport::toJson).toList());
-        json.putAll(notes.fields());
+
         return json;
     }
 

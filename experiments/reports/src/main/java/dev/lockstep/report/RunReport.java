@@ -256,9 +256,7 @@ public final class RunReport {
         List<FaultImpact> worst = impacts.size() <= Timeline.MAX_FAULTS
                 ? impacts
                 : impacts.stream()
-                        .sorted(Comparator.comparing(FaultImpact::outageOpen)
-                                .thenComparingDouble(FaultImpact::outageSeconds)
-                                .reversed())
+                        .sorted(Timeline.LONGEST_OUTAGE_FIRST)
                         .limit(Timeline.MAX_FAULTS)
                         .toList();
         for (FaultImpact impact : worst) {

@@ -15,6 +15,7 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.sweep.EstimateText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
             report.textOnly(facts(result))
                     .gap()
                     .textOnly(
-                            hasOperations(result) ? timeline.lines(result.faults()) : timeline.faults(result.faults()));
+                            hasOperations(result)
+                                    ? timeline.lines(result.faults())
+                                    : timeline.faults(result.faults(), Timeline.MAX_FAULTS));
         }
         List<Fact> service = new ArrayList<>();
         add(service, "outages", RunSentences.outages(result));
@@ -56,6 +59,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 .charts(() -> service.isEmpty() ? List.of() : List.of(new Facts(service)));
         RunReport.addDetails(report, result, details, metrics);
         if (scenario != null) {
+            outcome.fields(Map.of("notes", NoteText.of(scenario, result)));
             report.scenario("This scenario and seed reproduce the fingerprint " + result.fingerprint() + ":", scenario);
         }
         return outcome;
@@ -75,6 +79,7 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                     .leaderText()
                     .ifPresent(text -> content.summary().notes(List.of(NoteText.PREFIX + "the leader was " + text)));
         }
+        content.fields(FaultNotes.fields(log.notes()));
         // the notes of a log are worded for several runs
         RunLog withoutNotes = RunLog.of(checks()).evaluating(log.thresholds());
         return content.with(
@@ -97,8 +102,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 summary.textOnly(table.toTable());
             }
         }
-        summary.faults(
-                timeline.rows(result.faults()), FaultRows.of(result.faults()).size());
+        summary.excerpt(
+                Math.min(Timeline.MAX_FAULTS, FaultRows.of(result.faults()).size()),
+                rows -> timeline.faults(result.faults(), rows));
     }
 
     private static boolean hasOperations(RunResult result) {

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +41,10 @@ public final class Summary {
         LEADING
     }
 
-    static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
+    /** A list of up to {@code items} that follows {@code position} blocks of the answer. */
+    private record Excerpt(int position, int items, IntFunction<List<String>> lines) {}
+
+    private static final Verdict CROSSED = new Verdict(Tone.BAD, "A THRESHOLD WAS CROSSED");
 
     /** A screen has 30 lines, of which two are left for the names of reports. */
     private static final int MAX_LINES = 28;
@@ -70,12 +74,7 @@ public final class Summary {
     /** The blocks of the answer that a page has in another form. */
     private final Set<Block> textOnly = Sets.newIdentityHashSet();
 
-    private final List<String> faults = new ArrayList<>();
-
-    /** The number of blocks of the answer that precede the faults. */
-    private int faultsAfter;
-
-    private int allFaults;
+    private Excerpt excerpt = new Excerpt(0, 0, count -> List.of());
 
     private int keyColumns = 1;
 
@@ -151,11 +150,13 @@ public final class Summary {
         return answer(block);
     }
 
-    /** Adds the rows of the first of {@code count} faults to the text. A screen shows those that fit, and counts the rest. */
-    Summary faults(List<String> first, int count) {
-        faults.addAll(first);
-        allFaults = count;
-        faultsAfter = answer.size();
+    /**
+     * Adds a list to the text, of which a screen shows as many items as fit.
+     *
+     * @param lines returns the lines for a number of the most important items, and one that counts the others
+     */
+    Summary excerpt(int items, IntFunction<List<String>> lines) {
+        excerpt = new Excerpt(answer.size(), items, lines);
         return this;
     }
 
@@ -188,20 +189,20 @@ public final class Summary {
      */
     public List<String> lines(Layout layout, String more) {
         int shownNotes = MAX_ITEMS;
-        int shownFaults = faults.size();
+        int shownItems = excerpt.items;
         boolean isLimited = layout != Layout.LEADING
-                && (!faults.isEmpty() || answerLines(layout).size() <= MAX_ANSWER_LINES);
+                && (excerpt.items > 0 || answerLines(layout).size() <= MAX_ANSWER_LINES);
         int room = MAX_LINES - setUpLines(layout).size();
         while (isLimited
-                && (shownNotes > 1 || shownFaults > 0)
-                && lines(layout, more, shownNotes, shownFaults).size() > room) {
-            if (shownFaults > MAX_ITEMS || shownNotes == 1) {
-                shownFaults--;
+                && (shownNotes > 1 || shownItems > 0)
+                && lines(layout, more, shownNotes, shownItems).size() > room) {
+            if (shownItems > MAX_ITEMS || shownNotes == 1) {
+                shownItems--;
             } else {
                 shownNotes--;
             }
         }
-        return lines(layout, more, shownNotes, shownFaults);
+        return lines(layout, more, shownNotes, shownItems);
     }
 
     /** Returns the lines that precede {@link #lines}. */
@@ -209,7 +210,7 @@ public final class Summary {
         return wrapped(setUp, layout);
     }
 
-    private List<String> lines(Layout layout, String more, int shownNotes, int shownFaults) {
+    private List<String> lines(Layout layout, String more, int shownNotes, int shownItems) {
         String where = layout == Layout.LEADING ? " below" : ", shown by " + more;
         List<String> lines = new ArrayList<>();
         verdicts().forEach(verdict -> lines.addAll(wrapped(List.of(verdict.text()), layout)));
@@ -218,10 +219,9 @@ public final class Summary {
         lines.addAll(wrapped(first(undecided, MAX_ITEMS, "and ", where), layout));
         lines.addAll(wrapped(findings, layout));
         lines.addAll(commands);
-        lines.addAll(linesOf(answer.subList(0, faultsAfter), layout));
-        lines.addAll(wrapped(faults.subList(0, shownFaults), layout));
-        lines.addAll(Timeline.omitted(allFaults, shownFaults));
-        lines.addAll(linesOf(answer.subList(faultsAfter, answer.size()), layout));
+        lines.addAll(linesOf(answer.subList(0, excerpt.position), layout));
+        lines.addAll(wrapped(excerpt.lines.apply(shownItems), layout));
+        lines.addAll(linesOf(answer.subList(excerpt.position, answer.size()), layout));
         lines.addAll(wrapped(first(notes, shownNotes, "notes        ", where), layout));
         lines.addAll(wrapped(TextWriter.lines(new Facts(footer)), layout));
         if (layout != Layout.LEADING && notes.size() <= shownNotes) {

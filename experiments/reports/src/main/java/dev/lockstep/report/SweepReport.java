@@ -122,7 +122,7 @@ public final class SweepReport {
         json.put("cells", result.cells().stream().map(SweepReport::toJson).toList());
         json.put("failed", result.failed());
         json.put("failures", result.failures().stream().map(SweepReport::toJson).toList());
-        json.putAll(new RunLogReport(RunLog.of(result)).fields());
+        json.putAll(new RunLogReport(RunLog.of(result)).checkFields());
         if (!precision.isEmpty()) {
             json.put("until", precision);
         }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Renders throughput over time as a sparkline, with the changes of controllers and the fault windows below it. */
@@ -21,6 +22,11 @@ final class Timeline {
     private static final int COLUMNS = 60;
     /** The maximum number of faults listed individually. */
     static final int MAX_FAULTS = 20;
+
+    /** An outage that lasts to the end of the run counts as the longest. */
+    static final Comparator<FaultImpact> LONGEST_OUTAGE_FIRST = Comparator.comparing(FaultImpact::outageOpen)
+            .thenComparingDouble(FaultImpact::outageSeconds)
+            .reversed();
 
     /** What marks the start of a fault below the sparkline, and its row. */
     private static final String MARKS = "123456789abcdefghijk";
@@ -33,7 +39,7 @@ final class Timeline {
     private final int columns;
     private final ThroughputBars bars;
     private final List<Decision> decisions;
-    private final List<FaultImpact> impacts;
+    private final Map<String, FaultImpact> impacts = new LinkedHashMap<>();
 
     Timeline(RunResult result) {
         this(ThroughputBars.of(result), result.decisions(), FaultRows.ofImpacts(result.faultImpacts()));
@@ -45,26 +51,13 @@ final class Timeline {
         this.columns = (seconds + secondsPerColumn - 1) / secondsPerColumn;
         this.bars = bars;
         this.decisions = decisions;
-        this.impacts = impacts;
+        impacts.forEach(impact -> this.impacts.putIfAbsent(impact.fault(), impact));
     }
 
     /** Returns the {@link #chart} and the {@link #faults}. */
     List<String> lines(List<FaultWindow> planned) {
-        return Stream.concat(chart(planned).stream(), faults(planned).stream()).toList();
-    }
-
-    /** Returns the {@link #rows}, and a line that counts the other faults. */
-    List<String> faults(List<FaultWindow> planned) {
-        List<String> rows = new ArrayList<>(rows(planned));
-        rows.addAll(omitted(FaultRows.of(planned).size(), rows.size()));
-        return rows;
-    }
-
-    /** Returns the line that counts the faults without a row, if there are any. */
-    static List<String> omitted(int faults, int rows) {
-        return faults == rows
-                ? List.of()
-                : List.of("  and " + ReportNumbers.counted(faults - rows, rows == 0 ? "fault" : "more fault"));
+        return Stream.concat(chart(planned).stream(), faults(planned, MAX_FAULTS).stream())
+                .toList();
     }
 
     private static List<FaultWindow> inOrder(List<FaultWindow> planned) {
@@ -85,10 +78,13 @@ final class Timeline {
         return lines;
     }
 
-    /** Returns a row for each of the first faults, with the longest outage until the next one if that was measured. */
-    List<String> rows(List<FaultWindow> planned) {
+    /**
+     * Returns a row for each of the {@link #worst} faults, with the longest outage until the next one if that was measured, and a
+     * line that counts the others.
+     */
+    List<String> faults(List<FaultWindow> planned, int maxRows) {
         List<FaultWindow> faults = inOrder(planned);
-        List<FaultWindow> listed = faults.subList(0, Math.min(MAX_FAULTS, faults.size()));
+        List<FaultWindow> listed = worst(faults, maxRows);
         int width =
                 listed.stream().mapToInt(fault -> fault.fault().length()).max().orElse(0);
         Map<Integer, Character> marks = marks(faults);
@@ -97,25 +93,39 @@ final class Timeline {
             String text = Strings.padEnd(fault.fault(), Math.min(width, MAX_FAULT_WIDTH), ' ');
             rows.add(("  " + marks.get(column(fault)) + "  " + text + "  " + outage(fault)).stripTrailing());
         }
+        if (listed.size() < faults.size()) {
+            rows.add("  and "
+                    + ReportNumbers.counted(faults.size() - listed.size(), listed.isEmpty() ? "fault" : "more fault"));
+        }
         return rows;
     }
 
+    /** Returns the faults with the longest outages, and of equal ones the earliest, in the order in which they began. */
+    private List<FaultWindow> worst(List<FaultWindow> faults, int count) {
+        return IntStream.range(0, faults.size())
+                .boxed()
+                .sorted(Comparator.comparing(
+                        index -> impacts.get(faults.get(index).fault()), Comparator.nullsLast(LONGEST_OUTAGE_FIRST)))
+                .limit(count)
+                .sorted()
+                .map(faults::get)
+                .toList();
+    }
+
     private String outage(FaultWindow fault) {
-        return impacts.stream()
-                .filter(impact -> impact.fault().equals(fault.fault()))
-                .findFirst()
-                .map(impact -> impact.outageSeconds() == 0 && !impact.outageOpen()
-                        ? "no outage"
-                        : "down " + RunReport.outage(impact) + " s")
-                .orElse("");
+        FaultImpact impact = impacts.get(fault.fault());
+        if (impact == null) {
+            return "";
+        }
+        return impact.outageSeconds() == 0 && !impact.outageOpen()
+                ? "no outage"
+                : "down " + RunReport.outage(impact) + " s";
     }
 
     /** Returns the marks of the listed faults by column. Faults that begin in the same column share one. */
     private Map<Integer, Character> marks(List<FaultWindow> faults) {
         Map<Integer, Character> marks = new LinkedHashMap<>();
-        faults.stream()
-                .limit(MAX_FAULTS)
-                .forEach(fault -> marks.putIfAbsent(column(fault), MARKS.charAt(marks.size())));
+        worst(faults, MAX_FAULTS).forEach(fault -> marks.putIfAbsent(column(fault), MARKS.charAt(marks.size())));
         return marks;
     }
 

@@ -51,6 +51,7 @@ public final class UndecidedRuns implements SweepSink {
 
     /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, in the same format as a sweep. */
     public void putInto(Map<String, ? super Object> json) {
+        json.putAll(report().checkFields());
         json.putAll(report().fields());
     }
 

@@ -42,7 +42,7 @@ class NoteReportTest {
         assertThat(report.notes()).singleElement().asString().contains("in 2 of 3 runs of a");
         String line = report.notes().get(0);
         assertThat(new Summary().notes(report.notes()).blocks()).containsExactly(new Folded("1 note", List.of(line)));
-        assertThat(LockstepMapper.json().write(report.inJson(Map.of())))
+        assertThat(LockstepMapper.json().write(report.fields()))
                 .containsOnlyOnce(line.substring(NoteText.PREFIX.length()))
                 .contains("\"runs\":2,\"ofRuns\":3");
     }

@@ -41,6 +41,18 @@ class RunSummaryTest {
     }
 
     @Test
+    void ofManyFaultsTheScreenShowsThoseWithTheLongestOutages() {
+        String pauses = IntStream.range(0, 25)
+                .mapToObj(i -> "pause: {node: follower, at: " + (3000 + 40 * i) + "ms, lasts: 1ms}, ")
+                .collect(Collectors.joining());
+
+        assertThat(summary(run("{protocol: raft, nodes: 3, clients: 1, duration: 9s, workload: {openLoop: {rate: 50}},"
+                        + " faults: [" + pauses + "crash: {node: leader, at: 5s}]}")))
+                .containsPattern(
+                        "  1  pause node .* no outage\n  \\d  crash node . at 5s +down .* s\n  and \\d+ more faults");
+    }
+
+    @Test
     void aClusterWithoutAQuorumIsUndecidedAndHasOnlyLowerBoundsOfLatency() {
         assertThat(summary(run(
                         "{protocol: raft, nodes: 2, clients: 1, faults: [crash: {node: 1, at: 1ms}], duration: 3s}")))

@@ -8,9 +8,6 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.ExperimentReport;
-import dev.lockstep.report.FaultNotes;
-import dev.lockstep.report.NoteReport;
-import dev.lockstep.report.NoteText;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RunDetails;
 import dev.lockstep.report.RunReport;
@@ -37,9 +34,7 @@ import dev.lockstep.threshold.WindowWatch;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -286,13 +281,7 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public void print(RunResult result) {
         boolean isLatest = result.fingerprint().equals(detailsFingerprint);
-        show(new RunSummary(scenario, result, isLatest ? details : RunDetails.NONE));
-        if (json) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("notes", NoteText.of(scenario, result));
-            fields.putAll(FaultNotes.fields(log.notes()));
-            session.printJson(thresholds.inJson(new ExtendedObject(result, fields)));
-        }
+        show(new RunSummary(scenario, result, isLatest ? details : RunDetails.NONE), result);
     }
 
     @Override
@@ -304,17 +293,17 @@ final class TerminalSession implements ExperimentSession {
     public void printTrials(
             List<RunResult> results, SortedMap<String, double[]> measured, SortedMap<String, Long> counts) {
         TrialsReport report = TrialsReport.of(parameters, results, measured, counts);
-        show(new TrialsSummary(scenario, report, results));
-        if (json) {
-            // the first seed and the number of trials imply consecutive seeds
-            printJson(seeds.text().contains(",") ? new ExtendedObject(report, "seeds", seeds.text()) : report);
-        }
+        // the first seed and the number of trials imply consecutive seeds
+        Object asJson = seeds.text().contains(",") ? new ExtendedObject(report, "seeds", seeds.text()) : report;
+        show(new TrialsSummary(scenario, report, results), asJson);
     }
 
-    private void show(ShownResult result) {
+    private void show(ShownResult result, Object asJson) {
         output.release();
         shown = result;
-        if (!json) {
+        if (json) {
+            printJson(result, asJson);
+        } else {
             output.hold(result);
         }
     }
@@ -322,12 +311,21 @@ final class TerminalSession implements ExperimentSession {
     @Override
     public void printJson(Object value) {
         output.release();
-        session.printJson(thresholds.inJson(new NoteReport(log.notes()).inJson(value)));
+        printJson(null, value);
+    }
+
+    private void printJson(@Nullable ShownResult result, Object value) {
+        session.printJson(ExperimentReport.outcome(scenario, result, log)
+                .json(() -> value)
+                .toJson());
     }
 
     /** Returns the experiment's output as a page; {@code command} reproduces it. */
     Page page(String command) {
         Outcome outcome = outcome(shown);
+        if (!interruption.isEmpty()) {
+            outcome.interrupted(interruption);
+        }
         output.blocks().forEach(outcome.summary()::answer);
         return ExperimentReport.page(outcome, scenario, command);
     }
@@ -337,12 +335,15 @@ final class TerminalSession implements ExperimentSession {
         return artifacts.capsules().stream().reduce((first, second) -> second);
     }
 
-    /** Prints what is known of an experiment that was interrupted or threw an exception. */
+    /** Prints what is known of an experiment that was interrupted or threw an exception. An interrupted one also has its report. */
     void abort() {
         if (interruption.isEmpty() && log.checks().runs().total() == 0) {
             output.release();
         } else {
             printOutcome(interruption.isEmpty() ? "the experiment did not finish" : interruption);
+        }
+        if (!interruption.isEmpty()) {
+            session.writeReport(this::page);
         }
     }
 

@@ -36,7 +36,9 @@ class EndedRunTest {
                         "--history",
                         "none",
                         "--out",
-                        folder.resolve("out").toString())
+                        folder.resolve("out").toString(),
+                        "--report",
+                        folder.resolve("run.md").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -54,6 +56,7 @@ class EndedRunTest {
                 .contains("checks and metrics cover only that time", "fingerprint")
                 .doesNotContain("Exception");
         assertThat(Files.readString(folder.resolve("out/run.json"))).contains("\"STOPPED\"");
+        assertThat(folder.resolve("run.md")).content().contains("checks and metrics cover only that time");
     }
 
     private static void await(Process process, BooleanSupplier condition) {
