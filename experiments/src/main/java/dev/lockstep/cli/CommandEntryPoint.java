@@ -3,8 +3,6 @@ package dev.lockstep.cli;
 import dev.lockstep.node.Internal;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.Outcome;
-import dev.lockstep.report.Summary;
-import dev.lockstep.report.SweepLines;
 import dev.lockstep.runner.EntryPoint;
 import dev.lockstep.runner.StudyRunner;
 import dev.lockstep.runner.StudyTask;
@@ -41,9 +39,9 @@ public final class CommandEntryPoint implements EntryPoint {
     @Override
     public ProgressListener begin(StudyTask.Plan plan) {
         recorder = session.startRecording(plan.name(), plan.runs() == 0 ? null : plan.runs());
-        new Summary().setUp(plan.setUp()).setUpLines(session.layout()).forEach(session::status);
+        session.printSetUp(plan.setUp());
         if (session.isJson()) {
-            SweepLines.notes(plan.rows().stream().map(Cell::scenario).toList()).forEach(this::status);
+            session.notes(plan.rows().stream().map(Cell::scenario).toList());
         }
         return progress;
     }

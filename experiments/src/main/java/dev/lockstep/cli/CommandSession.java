@@ -142,24 +142,19 @@ public final class CommandSession {
                         && outer.session.isJson());
     }
 
-    /** Returns whether {@code --summary} was given. */
-    private boolean isSummary() {
-        return summary.enabled;
-    }
-
     /** Returns how to lay out a summary: alone with {@code --summary} and on a terminal, unless {@code --verbose} was given. */
     public Summary.Layout layout() {
         if (isInteractive() && !summary.isVerbose) {
             return Summary.Layout.TERMINAL;
         }
-        return isSummary() ? Summary.Layout.ALONE : Summary.Layout.LEADING;
+        return summary.enabled ? Summary.Layout.ALONE : Summary.Layout.LEADING;
     }
 
     /** Rejects shared options that contradict each other. */
     void validate() {
-        if (isSummary() && isJson()) {
+        if (summary.enabled && isJson()) {
             throw new InvalidInputException("--summary cannot be combined with --json");
-        } else if (isSummary() && summary.isVerbose) {
+        } else if (summary.enabled && summary.isVerbose) {
             throw new InvalidInputException("--summary cannot be combined with --verbose");
         }
     }
@@ -175,6 +170,11 @@ public final class CommandSession {
             out().println(line);
             out().flush();
         }
+    }
+
+    /** Prints the first line of a summary before the runs. */
+    public void printSetUp(String line) {
+        new Summary().setUp(line).setUpLines(layout()).forEach(this::status);
     }
 
     /**
@@ -222,7 +222,7 @@ public final class CommandSession {
     /** Prints an outcome as text or JSON and writes its reports, whatever its verdict. The set-up has been printed before. */
     public void print(Outcome outcome) {
         revisions.addAll(outcome.revisions());
-        outcome.fingerprint().ifPresent(this::fingerprint);
+        outcome.fingerprint().ifPresent(combined -> fingerprint = combined);
         if (isJson()) {
             printJson(outcome.toJson());
             outcome.findings().forEach(err()::println);
@@ -331,11 +331,6 @@ public final class CommandSession {
                 .map(files -> Recorder.begin(files, plan, this::warn))
                 .orElseGet(Recorder::none);
         return recorder;
-    }
-
-    /** Sets the combined fingerprint of all runs, which is recorded with the exit code. */
-    public void fingerprint(String combined) {
-        fingerprint = combined;
     }
 
     /** Returns the files of the run database, or empty if it is disabled. */

@@ -1,9 +1,7 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.check.FailedCode;
 import dev.lockstep.node.Internal;
 import dev.lockstep.report.Outcome;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 
@@ -45,18 +43,9 @@ public final class ExitCode {
                 session);
     }
 
-    /** Returns the same for a command that has failed, and whose runs have these outcomes. */
-    public static int ofFailure(CheckSummary checks, CommandSession session) {
-        long thrown = checks.checks().stream()
-                .filter(check -> check.name().equals(FailedCode.OBSERVER))
-                .mapToLong(check -> check.runs().failed())
-                .sum();
-        return ofFailure(checks.runs().failed(), thrown, session);
-    }
-
     /** Returns the same for a number of failures, of which some are exceptions in checks. */
     public static int ofFailure(long failed, long thrown, CommandSession session) {
-        return thrown > 0 && thrown == failed ? noVerdict("a check threw an exception", session) : FAILED;
+        return thrown > 0 && thrown == failed ? noVerdict(Outcome.CHECK_THREW, session) : FAILED;
     }
 
     /** Reports why a command has no verdict, and returns its code. */

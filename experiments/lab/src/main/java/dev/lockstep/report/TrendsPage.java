@@ -46,7 +46,7 @@ public final class TrendsPage {
      */
     public static Page of(List<Trend> trends, List<String> measures, Period period, int days, String command) {
         String unit = period.name().toLowerCase(Locale.ROOT);
-        Report report = new Report(Report.RESULT).banner(verdict(trends, days));
+        Report report = new Report(Report.RESULT);
         if (!trends.isEmpty()) {
             report.table(overview(trends));
             report.prose("A point is the mean of a percentile over the runs of one " + unit
@@ -59,7 +59,8 @@ public final class TrendsPage {
                     .forEach(alert -> report.add(Facts.of(new Fact(alert.rule().name(), TrendReport.text(alert)))));
             report.prose(Warnings.lines(trend.warnings()));
         }
-        return report.page("Trends", "the last " + ReportNumbers.counted(days, "day") + ", by " + unit, command);
+        String subtitle = "the last " + ReportNumbers.counted(days, "day") + ", by " + unit;
+        return report.page("Trends", subtitle, List.of(verdict(trends, days)), List.of(), command);
     }
 
     private static Verdict verdict(List<Trend> trends, int days) {

@@ -31,12 +31,9 @@ final class SweepRunner {
     private final Thresholds thresholds;
 
     SweepRunner(Setup setup) {
-        this(setup, prepare(setup));
-    }
 
-    SweepRunner(Setup setup, SweepExecution execution) {
         this.setup = setup;
-        this.execution = execution;
+        this.execution = prepare(setup);
         MetricRegistry known = execution.plan().metrics();
         setup.metrics.forEach(known::require);
         this.thresholds = Thresholds.parse("threshold", setup.thresholds, known);
@@ -90,7 +87,7 @@ final class SweepRunner {
         return result;
     }
 
-    ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
+    private ExperimentResult run(SweepOutput output, Supplier<Optional<ArmComparison>> differences) {
         SeedValues values = new SeedValues(execution.plan().seeds(), chosenMetrics());
         SweepTask task = new SweepTask(execution, output)
                 .overFits(output instanceof GridOutput && !setup.isBestFitOnly)

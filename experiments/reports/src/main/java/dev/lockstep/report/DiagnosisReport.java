@@ -198,10 +198,7 @@ public final class DiagnosisReport {
     }
 
     private String cell(@Nullable Estimate value) {
-        return EstimateText.of(value)
-                + (value == null
-                        ? ""
-                        : ReportNumbers.coverage(value.runs(), diagnosis.seeds().count()));
+        return ReportNumbers.mean(value, diagnosis.seeds().count());
     }
 
     private List<String> legend(List<Row> rows) {

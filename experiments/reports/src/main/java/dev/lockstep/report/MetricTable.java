@@ -3,7 +3,6 @@ package dev.lockstep.report;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellResult;
-import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
 import dev.lockstep.sweep.SweepResult;
 import java.util.ArrayList;
@@ -55,9 +54,7 @@ final class MetricTable {
     }
 
     private static String text(CellResult row, String metric) {
-        Estimate estimate = row.measures().get(metric);
-        return EstimateText.of(estimate)
-                + (estimate == null ? "" : ReportNumbers.coverage(estimate.runs(), row.runs() - row.violations()));
+        return ReportNumbers.mean(row.measures().get(metric), row.runs() - row.violations());
     }
 
     private List<String> legend() {

@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,23 +27,18 @@ public final class NoteReport {
     private static final int MAX_LEADER_LINES = 4;
 
     private final NoteCounts counts;
-    private final Predicate<Count> isShown;
+
     private final UnaryOperator<String> naming;
 
     /** Creates a view that also reflects the runs that are added later. */
     public NoteReport(NoteCounts counts) {
-        this(counts, note -> true);
-    }
-
-    public NoteReport(NoteCounts counts, Predicate<Count> isShown) {
-        this(counts, isShown, UnaryOperator.identity());
+        this(counts, UnaryOperator.identity());
     }
 
     /** Creates a view whose text names each cell by a function of its key. JSON has the keys. */
-    NoteReport(NoteCounts counts, Predicate<Count> isShown, UnaryOperator<String> naming) {
+    NoteReport(NoteCounts counts, UnaryOperator<String> naming) {
         this.naming = naming;
         this.counts = counts;
-        this.isShown = isShown;
     }
 
     /** Returns a line for each note. */
@@ -62,7 +56,8 @@ public final class NoteReport {
                                 one.occurrences()))
                         .toList()));
             }
-            List<Count> notes = shown().filter(note -> note.kind() == kind).toList();
+            List<Count> notes =
+                    counts.notes().stream().filter(note -> note.kind() == kind).toList();
             notes.stream().limit(MAX_NOTES_OF_A_KIND).forEach(note -> lines.add(NoteText.PREFIX + text(note)));
             if (notes.size() > MAX_NOTES_OF_A_KIND) {
                 lines.add(NoteText.PREFIX + ReportNumbers.counted(notes.size() - MAX_NOTES_OF_A_KIND, "more note")
@@ -75,7 +70,9 @@ public final class NoteReport {
     /** Names the most important note of a cell in a word or two, and counts its others. Empty if it has none. */
     String marks(String cell) {
         List<String> marks = Stream.concat(
-                        shown().filter(note -> note.cells().contains(cell)).map(note -> NoteText.mark(note.kind())),
+                        counts.notes().stream()
+                                .filter(note -> note.cells().contains(cell))
+                                .map(note -> NoteText.mark(note.kind())),
                         counts.ineffectiveFaults().stream()
                                 .filter(fault ->
                                         fault.fault() != null && fault.cell().equals(cell))
@@ -93,7 +90,8 @@ public final class NoteReport {
         if (!counts.leaderRegions().isEmpty()) {
             json.put("runsByLeaderRegion", counts.leaderRegions());
         }
-        List<Map<String, Object>> notes = shown().map(this::toJson).toList();
+        List<Map<String, Object>> notes =
+                counts.notes().stream().map(this::toJson).toList();
         if (!notes.isEmpty()) {
             json.put("runNotes", notes);
         }
@@ -108,10 +106,6 @@ public final class NoteReport {
         json.put("ofRuns", counts.runs().size());
         json.put("runsByCell", Maps.toMap(note.cells().elementSet(), note.cells()::count));
         return json;
-    }
-
-    private Stream<Count> shown() {
-        return counts.notes().stream().filter(isShown);
     }
 
     private String text(Count note) {

@@ -41,7 +41,8 @@ public final class Outcome {
         INTERRUPTED
     }
 
-    static final String CHECK_THREW = "a check threw an exception";
+    /** The usual cause of {@link Status#NO_VERDICT}. */
+    public static final String CHECK_THREW = "a check threw an exception";
 
     private final Summary summary = new Summary();
     private final String title;
@@ -135,10 +136,7 @@ public final class Outcome {
     public Outcome with(RunLog runs) {
         log = runs;
         RunLogReport report = new RunLogReport(runs);
-        ofChecks = report.verdict()
-                .map(verdict -> isInterrupted && verdict.tone() == Tone.GOOD
-                        ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
-                        : verdict);
+        ofChecks = report.verdict().map(verdict -> Verdicts.soFar(verdict, !isInterrupted));
         ofChecks.ifPresent(summary::verdict);
         summary.violations(report.violations());
         return fields(report.checkFields()).with(report, report.undecided());
@@ -175,9 +173,7 @@ public final class Outcome {
         } else if (whyNoVerdict.isPresent()) {
             return Status.NO_VERDICT;
         } else if (counted.anyMatch(verdict -> verdict.tone() == Tone.BAD)) {
-            return !toleratesFailures && new RunLogReport(log).hasOnlyErrorsOfChecks()
-                    ? Status.NO_VERDICT
-                    : Status.FAILED;
+            return !toleratesFailures && log.checks().hasOnlyErrorsOfChecks() ? Status.NO_VERDICT : Status.FAILED;
         }
         return !isUndecided && isEstablished() ? Status.PASSED : Status.UNDECIDED;
     }

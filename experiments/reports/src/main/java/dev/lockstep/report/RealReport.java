@@ -12,6 +12,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.results.CheckText;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,8 @@ public final class RealReport {
 
     /** Returns the outcome of a run that is in no log, because it lacks its scenario or its simulation. */
     static Outcome alone(RealResult real, @Nullable RunResult virtual, List<CheckResult> checks, Report details) {
-        details.section(Report.CHECKS).gap().checks(CheckSummary.of(real.checks()));
+        CheckSummary ofReal = CheckSummary.of(real.checks());
+        details.section(Report.CHECKS).gap().textOnly(CheckText.lines(ofReal)).pageOnly(() -> Verdicts.table(ofReal));
         Outcome outcome = new Outcome(real.scenario() + " on " + real.hostName(), details);
         RealFindings findings = new RealFindings(List.of(new RealFindings.Run("", real, virtual)));
         findings.addTo(outcome);

@@ -14,7 +14,6 @@ import dev.lockstep.sweep.JitSettling;
 import dev.lockstep.sweep.RealCell;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,13 +107,12 @@ final class RealTable {
     }
 
     private static String text(RealCell cell, Metric metric) {
-        if (!cell.hasFailed() && cell.isDistorted(metric)) {
-            return "distorted by the leak check";
+        if (cell.hasFailed()) {
+            return ReportNumbers.NONE;
         }
-        Optional<Estimate> estimate = cell.hasFailed() ? Optional.empty() : cell.real(metric);
-        return estimate.map(mean -> EstimateText.of(mean)
-                        + ReportNumbers.coverage(mean.runs(), cell.runs().size()))
-                .orElse(ReportNumbers.NONE);
+        return cell.isDistorted(metric)
+                ? "distorted by the leak check"
+                : ReportNumbers.mean(cell.real(metric).orElse(null), cell.runs().size());
     }
 
     private static String marks(RealCell cell, String ofNotes) {

@@ -10,12 +10,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.TextWriter;
-import dev.lockstep.page.Verdict;
-import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.results.CheckText;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,20 +22,17 @@ import java.util.stream.Stream;
  * The content of a report, assembled once for text, Markdown and HTML.
  *
  * <p>Text has no headings and keeps the order in which content was added, because scripts read the last lines. A page groups
- * the same content by section: it opens with the verdict, the findings and the highlights, and ends with how to reproduce
+ * the same content by section: it opens with the summary and the highlights, and ends with how to reproduce
  * the result. Empty tables, paragraphs and sections are omitted.
  */
 final class Report {
 
     static final String RESULT = "Result";
     static final String CHECKS = "Checks";
-    static final String UNDECIDED = "Undecided checks";
     static final String REPRODUCTION = "Run it again";
 
     private final List<String> text = new ArrayList<>();
-    private final List<Block> opening = new ArrayList<>();
     private final List<Supplier<List<? extends Block>>> highlights = new ArrayList<>();
-    private final List<Block> details = new ArrayList<>();
     private final List<Block> closing = new ArrayList<>();
 
     /** Suppliers, so that text output does not compute charts. */
@@ -120,54 +112,9 @@ final class Report {
         return all;
     }
 
-    Report checks(CheckSummary checks) {
-        return textOnly(CheckText.lines(checks)).pageOnly(() -> Verdicts.table(checks));
-    }
-
-    Report verdict(Verdict verdict) {
-        return textOnly(verdict).banner(verdict);
-    }
-
-    /** Sets the first block of the page. */
-    Report banner(Block block) {
-        opening.add(0, block);
-        return this;
-    }
-
-    /** Adds violations, undecided checks or warnings, which a page shows directly after the verdict. */
-    Report findings(List<String> lines) {
-        lines.forEach(line -> opening.add(new Prose(line)));
-        return textOnly(lines);
-    }
-
-    Report findings(Facts facts) {
-        opening.add(facts);
-        return textOnly(facts);
-    }
-
-    /** Adds headline metrics or charts, which a page shows after the findings and before any table. */
+    /** Adds headline metrics or charts, which a page shows after the summary and before any table. */
     Report highlights(Supplier<List<? extends Block>> blocks) {
         highlights.add(blocks);
-        return this;
-    }
-
-    /** Adds remarks, which a page shows after the highlights. */
-    Report notes(List<String> lines) {
-        lines.forEach(line -> detail(new Prose(line)));
-        return textOnly(lines);
-    }
-
-    /** Adds the thread stacks of a deadlock. Does nothing for other violations. */
-    Report stacks(Violation violation) {
-        List<String> lines = violation.stacks();
-        return lines.isEmpty()
-                ? this
-                : detail(new Preformatted("", String.join("\n", lines))).textOnly(lines);
-    }
-
-    /** Adds a block that a page shows between the highlights and the content of its first section. */
-    private Report detail(Block block) {
-        details.add(block);
         return this;
     }
 
@@ -196,38 +143,29 @@ final class Report {
         return text;
     }
 
-    void print(PrintStream out) {
-        text.forEach(out::println);
-    }
-
     /** Returns the blocks of all sections, for use as one section of another report. */
     List<Block> blocks() {
-        List<Block> blocks = top();
-        sections.values().forEach(content -> content.forEach(part -> blocks.addAll(part.get())));
+        List<Block> blocks = built(highlights);
+        sections.values().forEach(content -> blocks.addAll(built(content)));
         return blocks;
     }
 
-    private List<Block> top() {
-        List<Block> blocks = new ArrayList<>(opening);
-        highlights.forEach(part -> blocks.addAll(part.get()));
-        blocks.addAll(details);
+    private static List<Block> built(List<Supplier<List<? extends Block>>> parts) {
+        List<Block> blocks = new ArrayList<>();
+        parts.forEach(part -> blocks.addAll(part.get()));
         return blocks;
     }
 
-    /** Returns the page, for Markdown and HTML; {@code command} reproduces it. */
-    Page page(String title, String subtitle, String command) {
-        return page(title, subtitle, List.of(), List.of(), command);
-    }
-
-    /** Like {@link #page(String, String, String)}, with blocks that precede all others, and sections that follow its own. */
+    /** Returns the page, with blocks that precede all others and sections that follow its own; {@code command} reproduces it. */
     Page page(String title, String subtitle, List<Block> summary, List<Section> appended, String command) {
         List<Section> all = new ArrayList<>();
         sections.forEach((heading, content) -> {
-            List<Block> blocks = new ArrayList<>(
-                    all.isEmpty()
-                            ? Stream.concat(summary.stream(), top().stream()).toList()
-                            : List.of());
-            content.forEach(part -> blocks.addAll(part.get()));
+            List<Block> blocks = new ArrayList<>();
+            if (all.isEmpty()) {
+                blocks.addAll(summary);
+                blocks.addAll(built(highlights));
+            }
+            blocks.addAll(built(content));
             if (all.isEmpty() || !blocks.isEmpty()) {
                 all.add(new Section(heading, blocks));
             }

@@ -2,7 +2,9 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.protocol.LowerBound;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.EstimateText;
+import org.jspecify.annotations.Nullable;
 
 /** Number formats of reports. */
 final class ReportNumbers {
@@ -47,6 +49,11 @@ final class ReportNumbers {
     /** Returns the suffix for a mean to which only some of the runs contributed; empty if all did. */
     static String coverage(long withValue, long runs) {
         return withValue < runs ? " (" + NumberFormats.countedOf(withValue, runs, "run") + ")" : "";
+    }
+
+    /** Formats a mean, or the placeholder, with its {@link #coverage} of the runs. */
+    static String mean(@Nullable Estimate estimate, long runs) {
+        return EstimateText.of(estimate) + (estimate == null ? "" : coverage(estimate.runs(), runs));
     }
 
     static String counted(long count, String noun) {

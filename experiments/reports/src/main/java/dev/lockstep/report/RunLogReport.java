@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.check.FailedCode;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
@@ -31,7 +30,7 @@ final class RunLogReport {
     RunLogReport(RunLog log) {
         this.log = log;
         this.checks = log.checks();
-        this.notes = new NoteReport(log.notes(), note -> !log.isIntended(note.kind()), log::nameOf);
+        this.notes = new NoteReport(log.notes(), log::nameOf);
     }
 
     /** Returns the verdict of the checks, or empty if no run counts. */
@@ -39,15 +38,6 @@ final class RunLogReport {
         return checks.runs().total() == 0
                 ? Optional.empty()
                 : Optional.of(Verdicts.of(checks, log.undecidedProbes() == 0 ? "runs" : "runs that count"));
-    }
-
-    /** Returns whether checks failed, and each time only because one threw an exception. */
-    boolean hasOnlyErrorsOfChecks() {
-        long thrown = checks.checks().stream()
-                .filter(check -> check.name().equals(FailedCode.OBSERVER))
-                .mapToLong(check -> check.runs().failed())
-                .sum();
-        return thrown > 0 && thrown == checks.runs().failed();
     }
 
     /** Adds everything but the verdict and the violations. Undecided checks that those lines do not name are added. */
@@ -118,12 +108,7 @@ final class RunLogReport {
     List<String> undecided() {
         UndecidedText.Summary summary = new UndecidedText.Summary();
         log.undecided().forEach(run -> summary.add(log.name(run.cell(), run.seed()), run.checks()));
-        List<String> lines = summary.lines();
-        long more = checks.runs().undecided() - log.undecided().size();
-        if (more > 0) {
-            lines.add("and undecided checks in " + ReportNumbers.counted(more, "more run"));
-        }
-        return lines;
+        return summary.lines(checks.runs().undecided() - log.undecided().size(), "run");
     }
 
     /** Returns the conditions of the measurement and the outcome of each check. */

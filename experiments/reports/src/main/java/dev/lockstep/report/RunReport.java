@@ -17,12 +17,14 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Facts;
+import dev.lockstep.page.Preformatted;
 import dev.lockstep.report.Summary.Layout;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -88,7 +90,12 @@ public final class RunReport {
         addMetrics(report.section("Metrics"), result, new MetricLabels(metrics));
         report.section("Messages").charts(charts::messages).table(traffic(result));
         report.gap().cost(RunSentences.cost(result));
-        result.violations().forEach(report::stacks);
+        for (Violation violation : result.violations()) {
+            List<String> stacks = violation.stacks();
+            if (!stacks.isEmpty()) {
+                report.textOnly(stacks).highlights(() -> List.of(new Preformatted("", String.join("\n", stacks))));
+            }
+        }
         if (result.held()) {
             report.section("Safety").add(Facts.of(RunSentences.safety(result)));
         }

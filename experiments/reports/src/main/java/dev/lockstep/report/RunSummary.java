@@ -83,7 +83,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
         // the notes of a log are worded for several runs
         RunLog withoutNotes = RunLog.of(checks()).evaluating(log.thresholds());
         return content.with(
-                withoutNotes, Verdicts.of(result), UndecidedText.lines(result.held() ? result.undecided() : List.of()));
+                withoutNotes,
+                Verdicts.of(result.checks()),
+                UndecidedText.lines(result.held() ? result.undecided() : List.of()));
     }
 
     private void addAnswer(Summary summary, MetricRegistry metrics, Timeline timeline) {

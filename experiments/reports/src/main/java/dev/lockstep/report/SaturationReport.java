@@ -183,7 +183,10 @@ public final class SaturationReport {
     private TextTable table(Map<String, String> labels) {
         TextTable table = new TextTable().figures("offered (op/s)");
         result.curve().forEach(point -> table.row(rate(point.rate())));
-        labels.forEach((metric, label) -> table.figures(label, result.curve(), point -> cell(point, metric)));
+        labels.forEach((metric, label) -> table.figures(
+                label,
+                result.curve(),
+                point -> ReportNumbers.mean(point.measures().get(metric), point.runs())));
         return table;
     }
 
@@ -296,12 +299,6 @@ public final class SaturationReport {
 
     private static double mean(@Nullable Estimate estimate) {
         return estimate == null ? 0 : estimate.mean();
-    }
-
-    private static String cell(LoadPoint point, String metric) {
-        Estimate estimate = point.measures().get(metric);
-        return EstimateText.of(estimate)
-                + (estimate == null ? "" : ReportNumbers.coverage(estimate.runs(), point.runs()));
     }
 
     private Chart throughputChart() {

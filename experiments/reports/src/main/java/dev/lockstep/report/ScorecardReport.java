@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -211,9 +210,10 @@ public final class ScorecardReport {
         TextTable table = new TextTable().text(section.heading().toLowerCase(Locale.ROOT));
         result.columns().forEach(column -> table.figures(column.name()));
         if (section == Section.FAULTS) {
-            addRow(table, "nodes (tolerates crashed, Byzantine)", ScorecardReport::cluster);
+            table.row("nodes (tolerates crashed, Byzantine)", result.columns(), ScorecardReport::cluster);
         }
-        result.criteria(section).forEach(row -> addRow(table, row.title(), column -> ScoreText.of(column.score(row))));
+        result.criteria(section)
+                .forEach(row -> table.row(row.title(), result.columns(), column -> ScoreText.of(column.score(row))));
         return table;
     }
 
@@ -222,11 +222,6 @@ public final class ScorecardReport {
         OptionalInt crashes = contender.toleratedCrashes();
         return contender.scenario().nodes() + " (" + (crashes.isPresent() ? String.valueOf(crashes.getAsInt()) : "?")
                 + ", " + contender.toleratedByzantine() + ")";
-    }
-
-    private void addRow(TextTable table, String label, Function<ProtocolScores, String> cell) {
-        table.row(Stream.concat(Stream.of(label), result.columns().stream().map(cell))
-                .toArray(String[]::new));
     }
 
     /** Lists the properties that the verdict does not cover because a protocol does not claim them. */

@@ -92,8 +92,7 @@ final class ScorecardTable {
     }
 
     private void row(String label, Function<ProtocolScores, String> cell) {
-        table.row(Stream.concat(Stream.of(label), result.columns().stream().map(cell))
-                .toArray(String[]::new));
+        table.row(label, result.columns(), cell);
     }
 
     private static String nodes(ProtocolScores column) {

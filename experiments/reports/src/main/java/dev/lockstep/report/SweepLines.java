@@ -87,7 +87,8 @@ public final class SweepLines {
         Stream.of(runs.details(), runs.violations(), runs.undecided())
                 .flatMap(List::stream)
                 .forEach(out::println);
-        out.println(Verdicts.of(result).text());
+        out.println(Verdicts.soFar(Verdicts.of(result.checks(), "runs"), result.isComplete())
+                .text());
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepSink;
-import java.nio.file.Path;
 import java.util.List;
 
 /** What a study makes of a grid of runs. It is notified of each run. */
@@ -34,10 +33,5 @@ public interface SweepOutput extends SweepSink {
     /** Returns extra columns for the rows of the cells. Called after all runs have ended. */
     default CellColumns columns() {
         return CellColumns.NONE;
-    }
-
-    /** Called when all files of the sweep have been saved in a directory. */
-    default void saved(Path directory) {
-        // most outputs have nothing to add
     }
 }

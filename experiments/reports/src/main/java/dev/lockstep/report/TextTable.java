@@ -6,6 +6,7 @@ import dev.lockstep.page.Column;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.TextWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,11 @@ public final class TextTable {
     public TextTable row(Cell... cells) {
         rows.add(List.of(cells));
         return this;
+    }
+
+    /** Adds a row with a label, and a cell for each item. */
+    <T> TextTable row(String label, Collection<T> items, Function<T, String> text) {
+        return row(Stream.concat(Stream.of(label), items.stream().map(text)).toArray(String[]::new));
     }
 
     /** Adds a numeric column with a cell for each row, after the rows have been added. */

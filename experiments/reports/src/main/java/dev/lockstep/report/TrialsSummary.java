@@ -85,11 +85,8 @@ public record TrialsSummary(@Nullable Scenario scenario, TrialsReport report, Li
         content.summary().violations(FailedTrial.lines(report.failed(), report.failedTrials(), report.trials()));
         UndecidedText.Summary undecided = new UndecidedText.Summary();
         report.undecided().forEach(trial -> undecided.add("seed " + trial.seed(), trial.checks()));
-        List<String> lines = undecided.lines();
-        int more = report.undecidedTrials() - report.undecided().size();
-        if (more > 0) {
-            lines.add("and undecided checks in " + ReportNumbers.counted(more, "more trial"));
-        }
+        List<String> lines =
+                undecided.lines(report.undecidedTrials() - report.undecided().size(), "trial");
         boolean hasFailed = checks().status() == CheckStatus.FAILED;
         return content.with(log, hasFailed ? Verdicts.failed("") : Verdicts.of(checks(), "trials"), lines);
     }

@@ -110,12 +110,12 @@ public final class TuningReport {
                         ? runs.marks(rows.get(Math.min(step, 1)))
                         : "");
         List<Fact> facts = new ArrayList<>();
-        log.saved().entrySet().stream()
+        log.saved().stream()
                 .skip(1)
                 .forEach(saved -> facts.add(new Fact(
                         "also saved",
-                        saved.getValue() + ": "
-                                + log.name(saved.getKey().cell(), saved.getKey().seed()))));
+                        saved.capsule() + ": "
+                                + log.name(saved.run().cell(), saved.run().seed()))));
         facts.add(new Fact("runs", tuner.runs() + ", including any probes, sample and validation"));
         outcome.details().gap().cost(new Facts(facts));
         return outcome;

@@ -68,13 +68,16 @@ final class UndecidedText {
             }
         }
 
-        /** Returns the lines in order of first occurrence. */
-        List<String> lines() {
+        /** Returns the lines in order of first occurrence, and one that counts the undecided runs that were not added. */
+        List<String> lines(long omitted, String noun) {
             List<String> lines = new ArrayList<>();
             first.forEach((kind, line) -> {
                 int others = runs.getOrDefault(kind, 1) - 1;
                 lines.add(others == 0 ? line : line + "; the same in " + ReportNumbers.integer(others) + " more");
             });
+            if (omitted > 0) {
+                lines.add("and undecided checks in " + ReportNumbers.counted(omitted, "more " + noun));
+            }
             return lines;
         }
     }

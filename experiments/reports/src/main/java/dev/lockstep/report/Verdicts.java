@@ -8,9 +8,7 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
-import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import dev.lockstep.threshold.WindowedOutcome;
@@ -22,11 +20,6 @@ import java.util.stream.Stream;
 final class Verdicts {
 
     private Verdicts() {}
-
-    /** Returns the verdict for one run. */
-    static Verdict of(RunResult result) {
-        return of(result.checks());
-    }
 
     /** Returns the verdict for a list of checks. */
     static Verdict of(List<CheckResult> checks) {
@@ -43,10 +36,9 @@ final class Verdicts {
         return new Verdict(isPartial ? Tone.WARNING : tone(summary.status()), CheckText.verdict(summary, noun));
     }
 
-    /** Returns the verdict for the finished runs of a sweep. */
-    static Verdict of(SweepResult result) {
-        Verdict verdict = of(result.checks(), "runs");
-        return verdict.tone() == Tone.GOOD && !result.isComplete()
+    /** Returns the verdict for the finished runs of a study that may have been interrupted. */
+    static Verdict soFar(Verdict verdict, boolean isComplete) {
+        return verdict.tone() == Tone.GOOD && !isComplete
                 ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
                 : verdict;
     }

@@ -52,9 +52,9 @@ public final class JavaEntryPoint implements EntryPoint {
     /** Prints a line for each verdict that is not good, for a caller that neither prints nor asserts. */
     @Override
     public void end(StudyTask.Plan plan, Outcome outcome) {
-        String capsule = outcome.log()
-                .firstSaved()
-                .map(first -> ", see " + first.getValue())
+        String capsule = outcome.log().saved().stream()
+                .findFirst()
+                .map(first -> ", see " + first.capsule())
                 .orElse("");
         outcome.summary().verdicts().stream()
                 .filter(verdict -> verdict.tone() == Tone.BAD || verdict.tone() == Tone.WARNING)

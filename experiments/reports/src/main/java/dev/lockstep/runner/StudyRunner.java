@@ -37,11 +37,12 @@ public final class StudyRunner {
         Outcome outcome = entry.execute(() -> task.run(log, entry), task::stop);
         List<Scenario> scenarios = plan.rows().stream().map(Cell::scenario).toList();
         outcome.summary().setUp(plan.setUp()).notes(SweepLines.differences(scenarios));
-        log.firstSaved()
+        log.saved().stream()
+                .findFirst()
                 .ifPresent(first -> outcome.summary()
                         .commands(SweepLines.replay(
-                                first.getValue(),
-                                arguments -> entry.command(first.getKey().cell().scenario(), arguments))));
+                                first.capsule(),
+                                arguments -> entry.command(first.run().cell().scenario(), arguments))));
         try {
             outcome.repeating(log, run -> repeat(run, log.capsules()));
         } catch (InvalidInputException unwritable) {

@@ -92,7 +92,7 @@ public final class SweepTask implements StudyTask {
         double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         SweepResult all = entry.expendable(() -> fits.runAfter(best, directory, isResumed, entry::status, run -> {
             Cell cell = fits.cells().reported(run.cell());
-            log.add(cell, cell, run.result(), run.capsule(), "fit-" + run.cell().index());
+            log.add(cell, cell, run, "fit-" + run.cell().index());
         }));
         result = all;
         return outcome(all, wallSeconds, log);
@@ -109,7 +109,7 @@ public final class SweepTask implements StudyTask {
         }
         output.completed(run);
         listener.completed(run);
-        log.add(run, "cell-" + run.cell().index());
+        log.add(run.cell(), run.cell(), run, "cell-" + run.cell().index());
     }
 
     private SweepResult runAndSave(SweepSink sink, EntryPoint entry) {
@@ -128,7 +128,7 @@ public final class SweepTask implements StudyTask {
                                 .toList());
                 SweepResult saved = execute(saving, entry);
                 files.finish(saved, output.columns());
-                output.saved(out);
+
                 return saved;
             }
         });

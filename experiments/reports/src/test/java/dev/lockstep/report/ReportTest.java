@@ -5,19 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
-import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Verdict;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReportTest {
 
     @Test
-    void textEndsWithTheVerdictAndAPageOfTheSameContentBeginsWithIt() {
+    void aPageBeginsWithTheSummaryOmitsEmptySectionsAndEndsWithTheCost() {
         TextTable table = new TextTable().text("name").row("a");
         Verdict verdict = Verdicts.failed("");
         Facts cost = Facts.of(new Fact("time", "1 s"));
@@ -26,15 +22,13 @@ class ReportTest {
                 .table(table)
                 .section("Empty")
                 .table(new TextTable().text("nothing"))
-                .cost(cost)
-                .findings(List.of("stale read"))
-                .verdict(verdict);
+                .cost(cost);
 
-        assertThat(text(report))
-                .containsExactly("", "name", "──────", "a", "time         1 s", "stale read", "A CHECK FAILED");
-        assertThat(report.page("title", "", "lockstep run").sections())
+        assertThat(text(report)).containsExactly("", "name", "──────", "a", "time         1 s");
+        assertThat(report.page("title", "", List.of(verdict), List.of(), "lockstep run")
+                        .sections())
                 .containsExactly(
-                        Section.of("Result", verdict, new Prose("stale read")),
+                        Section.of("Result", verdict),
                         Section.of("Names", table.toTable()),
                         Section.of("Run it again", new Preformatted("sh", "lockstep run"), cost));
     }
@@ -49,8 +43,9 @@ class ReportTest {
     }
 
     private static List<String> text(Report report) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        report.print(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8).lines().map(String::strip).toList();
+        return report.lines().stream()
+                .flatMap(text -> (text + "\n").lines())
+                .map(String::strip)
+                .toList();
     }
 }

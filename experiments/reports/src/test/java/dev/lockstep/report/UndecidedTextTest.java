@@ -32,6 +32,6 @@ class UndecidedTextTest {
         summary.add("seed 1", GROUPS);
         summary.add("seed 2", GROUPS);
 
-        assertThat(summary.lines()).singleElement().asString().endsWith("the same in 1 more");
+        assertThat(summary.lines(0, "run")).singleElement().asString().endsWith("the same in 1 more");
     }
 }

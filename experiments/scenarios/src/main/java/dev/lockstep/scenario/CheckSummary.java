@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.node.Internal;
 import java.util.Arrays;
@@ -154,6 +155,14 @@ public record CheckSummary(Counts runs, List<Total> checks) {
     @Internal
     public boolean allPassed() {
         return runs.passed() > 0 && runs.passed() == runs.total();
+    }
+
+    /** Returns whether checks failed, and each time only because one threw an exception. */
+    @Internal
+    public boolean hasOnlyErrorsOfChecks() {
+        return runs.failed() > 0
+                && checks.stream()
+                        .anyMatch(check -> check.name.equals(FailedCode.OBSERVER) && check.runs.failed == runs.failed);
     }
 
     /** Returns the verdict over all runs. */

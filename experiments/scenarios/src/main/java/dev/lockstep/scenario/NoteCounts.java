@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +36,17 @@ public final class NoteCounts {
     private final DoubleSummaryStatistics fromSeconds = new DoubleSummaryStatistics();
     private final DoubleSummaryStatistics untilSeconds = new DoubleSummaryStatistics();
     private int emptyWindows;
+    private Set<Kind> omitted = Set.of();
 
     /** Consecutive runs mostly share their scenario, whose notes are costly to derive. */
     private @Nullable Scenario lastScenario;
 
     private List<String> lastNotes = List.of();
+
+    /** Ignores the notes of these kinds from now on. */
+    public void omit(Set<Kind> kinds) {
+        omitted = kinds;
+    }
 
     /** Adds a run of the cell with this label, which is empty if there is only one. */
     public void add(String cell, Scenario scenario, RunResult result) {
@@ -58,7 +65,7 @@ public final class NoteCounts {
             return;
         }
         faults.add(cell, run.faults());
-        run.all().forEach(note -> count(cell, note));
+        run.all().stream().filter(note -> !omitted.contains(note.kind())).forEach(note -> count(cell, note));
         WindowResult window = run.window();
         if (window != null && window.wholeRun()) {
             emptyWindows++;

@@ -187,7 +187,7 @@ public final class ExploreCommand extends Subcommand {
         }
         CheckSummary checks = report.hunt().checks();
         if (checks.status() == CheckStatus.FAILED) {
-            return ExitCode.ofFailure(checks, session);
+            return checks.hasOnlyErrorsOfChecks() ? ExitCode.noVerdict(Outcome.CHECK_THREW, session) : ExitCode.FAILED;
         } else if (plan.runs() == 0) {
             return ExitCode.HELD; // a shard without seeds
         } else if (report.hunt().runs() == 0 && plan.budget() != null) {

@@ -16,7 +16,6 @@ import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.LatencyCorrelation;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.RealOutcome;
-import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Instruments;
@@ -147,7 +146,7 @@ final class RealSession {
         session.onInterrupt(this::stop);
         Recorder recorder = session.startRecording(onThreads.name(), 2);
         String setUp = RealOutcome.setUp(onThreads, seed, hasProcesses);
-        new Summary().setUp(setUp).setUpLines(session.layout()).forEach(session::status);
+        session.printSetUp(setUp);
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());
         }

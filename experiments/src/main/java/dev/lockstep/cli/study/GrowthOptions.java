@@ -93,7 +93,7 @@ final class GrowthOptions {
         List<Supplier<GrowthRow>> planned = plan(protocols, assignments, isQuick);
         String setUp = "growth: " + NumberFormats.counted(planned.size(), "row")
                 + ", each from n nodes for t to 10 times the nodes, duration, rate or fault size";
-        session.status(setUp);
+        session.printSetUp(setUp);
         List<GrowthRow> rows = measure(session, planned);
         Outcome outcome = new GrowthReport(rows, planned.size(), watch.wallSeconds()).outcome();
         outcome.summary().setUp(setUp);

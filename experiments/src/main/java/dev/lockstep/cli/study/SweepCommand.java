@@ -190,7 +190,9 @@ public final class SweepCommand extends Subcommand {
                     out.resolve("runs.parquet"));
         }
         if (shrink && !session.isInterrupted()) {
-            outcome.log().firstSaved().ifPresent(first -> ShrinkSession.afterFailure(session, first.getValue()));
+            outcome.log().saved().stream()
+                    .findFirst()
+                    .ifPresent(first -> ShrinkSession.afterFailure(session, first.capsule()));
         }
         return ExitCode.of(outcome, session);
     }

@@ -7,7 +7,6 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -50,6 +49,9 @@ public final class RunLog {
     /** Identifies a run. */
     public record RunId(Cell cell, long seed) {}
 
+    /** A failed run and its capsule. */
+    public record Saved(RunId run, Path capsule) {}
+
     private static final Comparator<RunId> ORDER = Comparator.comparingInt((RunId run) -> run.cell.index())
             .thenComparingLong(RunId::seed)
             .thenComparing(run -> run.cell.text());
@@ -61,13 +63,12 @@ public final class RunLog {
     private final Set<String> undecidedKeys = new HashSet<>();
     private final NoteCounts notes = new NoteCounts();
     private final NavigableMap<RunId, FailedRun> failed = new TreeMap<>(ORDER);
-    private final NavigableMap<RunId, Path> saved = new TreeMap<>(ORDER);
+    private final NavigableMap<RunId, Saved> saved = new TreeMap<>(ORDER);
     private final NavigableMap<RunId, String> unsaved = new TreeMap<>(ORDER);
     private final NavigableMap<RunId, UndecidedRun> undecided = new TreeMap<>(ORDER);
     private final Map<String, RunId> worstByName = new LinkedHashMap<>();
     private CheckSummary checks = CheckSummary.EMPTY;
     private Thresholds thresholds = Thresholds.none();
-    private Set<RunNote.Kind> intended = Set.of();
     private @Nullable Path capsules;
     private ProgressListener progress = ProgressListener.NONE;
     private long plannedRuns;
@@ -103,16 +104,6 @@ public final class RunLog {
         return this;
     }
 
-    /** Omits the notes on conditions that the study causes on purpose. */
-    public RunLog intending(Set<RunNote.Kind> kinds) {
-        intended = kinds;
-        return this;
-    }
-
-    public boolean isIntended(RunNote.Kind kind) {
-        return intended.contains(kind);
-    }
-
     /** Saves a capsule for each failed run in a directory, which is created at the first failure. */
     public RunLog savingTo(Path directory) {
         capsules = directory;
@@ -139,24 +130,21 @@ public final class RunLog {
         progress.reached(runs, plannedRuns, events);
     }
 
-    /** Adds a run of the row that its cell is. {@code qualifier} distinguishes its capsule from those of the other rows. */
-    public void add(SweepRun run, String qualifier) {
-        add(run.cell(), run.cell(), run.result(), run.capsule(), qualifier);
-    }
-
     /**
      * Adds a run.
      *
      * @param row the cell by which notes name the run
      * @param cell the same with any further parameters of this run, such as the load of a probe
+     * @param qualifier distinguishes its capsule from those of the other rows
      */
-    public synchronized void add(Cell row, Cell cell, RunResult result, @Nullable Capsule capsule, String qualifier) {
-        namesByKey.computeIfAbsent(key(row), unseen -> name(row));
-        notes.add(key(row), cell.scenario(), result);
+    public synchronized void add(Cell row, Cell cell, SweepRun run, String qualifier) {
+        RunResult result = run.result();
+        addNotes(row, cell.scenario(), result);
         if (result.held() && !result.isDecided()) {
             undecidedKeys.add(key(row));
         }
-        addChecks(cell, result, capsule, qualifier);
+        addChecks(cell, result);
+        save(cell, run, qualifier);
         String name = name(cell, result.seed());
         thresholds.addSimulated(cell.scenario(), result, Map.of(), name);
         evaluated(name, cell, result);
@@ -166,8 +154,8 @@ public final class RunLog {
     public synchronized void add(Scenario scenario, RunResult result, WindowWatch windows) {
         // the index keeps runs with the same seed apart
         Cell cell = new Cell((int) runs, Map.of(), scenario, "");
-        notes.add(key(cell), scenario, result);
-        addChecks(cell, result, null, "");
+        addNotes(cell, scenario, result);
+        addChecks(cell, result);
         String name = "with " + name(cell, result.seed());
         thresholds.add(result, windows, name);
         evaluated(name, cell, result);
@@ -181,9 +169,13 @@ public final class RunLog {
 
     /** Adds only the notes of a run: one in real time, or one that passed under a fault for which its protocol guarantees nothing. */
     public synchronized void addUnchecked(Cell row, RunResult result) {
-        namesByKey.computeIfAbsent(key(row), unseen -> name(row));
-        notes.add(key(row), row.scenario(), result);
+        addNotes(row, row.scenario(), result);
         advance(result);
+    }
+
+    private void addNotes(Cell row, Scenario scenario, RunResult result) {
+        namesByKey.computeIfAbsent(key(row), unseen -> name(row));
+        notes.add(key(row), scenario, result);
     }
 
     /** Adds only the checks of a run in real time, and its first violation, if any. */
@@ -207,7 +199,7 @@ public final class RunLog {
             public void completed(SweepRun run) {
                 synchronized (RunLog.this) {
                     next.completed(run);
-                    add(row, inside(row, run.cell()), run.result(), run.capsule(), qualifier);
+                    add(row, inside(row, run.cell()), run, qualifier);
                 }
             }
 
@@ -232,25 +224,23 @@ public final class RunLog {
         if (run.result().held() && CheckStatus.of(run.result().checks()) != CheckStatus.PASSED) {
             undecidedProbes++;
         } else {
-            addChecks(cell, run.result(), run.capsule(), qualifier);
+            addChecks(cell, run.result());
+            save(cell, run, qualifier);
         }
         advance(run.result());
     }
 
-    private void addChecks(Cell cell, RunResult result, @Nullable Capsule capsule, String qualifier) {
-        checks = checks.plus(result.checks());
-        RunId id = new RunId(cell, result.seed());
-        if (!result.held()) {
-            list(
-                    failed,
-                    id,
-                    new FailedRun(cell, result.seed(), result.violations().get(0)));
-        } else if (!result.isDecided()) {
-            list(undecided, id, new UndecidedRun(cell, result.seed(), result.undecided()));
-        }
+    private void addChecks(Cell cell, RunResult result) {
+        Violation violation = result.held() ? null : result.violations().get(0);
+        addChecks(new RunId(cell, result.seed()), result.checks(), result.undecided(), violation);
+    }
+
+    private void save(Cell cell, SweepRun run, String qualifier) {
+        Capsule capsule = run.capsule();
         if (capsule != null && capsules != null) {
+            RunId id = new RunId(cell, run.result().seed());
             try {
-                list(saved, id, capsule.write(capsules, qualifier));
+                list(saved, id, new Saved(id, capsule.write(capsules, qualifier)));
             } catch (InvalidInputException unwritable) {
                 list(unsaved, id, String.valueOf(unwritable.getMessage()));
             }
@@ -344,14 +334,9 @@ public final class RunLog {
         return undecidedKeys.contains(key(row));
     }
 
-    /** Returns the first failed run that has a capsule, and the path of that. */
-    public synchronized Optional<Map.Entry<RunId, Path>> firstSaved() {
-        return Optional.ofNullable(saved.firstEntry());
-    }
-
     /** Returns the capsules of the first failed runs. */
-    public synchronized Map<RunId, Path> saved() {
-        return new LinkedHashMap<>(saved);
+    public synchronized List<Saved> saved() {
+        return List.copyOf(saved.values());
     }
 
     /** Returns why the first capsule that could not be written was not. */

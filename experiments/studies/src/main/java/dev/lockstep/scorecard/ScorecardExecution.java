@@ -50,7 +50,8 @@ public final class ScorecardExecution {
     public ScorecardExecution(ScorecardPlan plan, RunLog log, SweepSink sink) {
         this.plan = plan;
         this.cells = plan.cells();
-        this.log = log.intending(INTENDED);
+        this.log = log;
+        log.notes().omit(INTENDED);
         this.sink = sink;
         this.notes = new LinkedHashSet<>(plan.notes());
         plan.contenders().forEach(contender -> columns.put(contender, new ProtocolScores(contender)));
@@ -152,7 +153,7 @@ public final class ScorecardExecution {
             if (trial.rejected.contains(run)) {
                 log.addRejected(cell, run, "");
             } else if (trial.isChecked || !result.held()) {
-                log.add(column, cell, result, run.capsule(), "");
+                log.add(column, cell, run, "");
             } else {
                 log.addUnchecked(column, result);
             }
