@@ -30,6 +30,7 @@ public final class SweepTask implements StudyTask {
     private final SweepExecution execution;
     private final SweepPlan plan;
     private final SweepOutput output;
+    private String name;
     private FitSweep fits;
     private Thresholds thresholds = Thresholds.none();
     private SweepSink listener = SweepSink.NONE;
@@ -42,7 +43,14 @@ public final class SweepTask implements StudyTask {
         this.execution = execution;
         this.plan = execution.plan();
         this.output = output;
+        this.name = plan.name();
         this.fits = new FitSweep(execution, false);
+    }
+
+    /** Sets the name under which the runs are recorded, instead of that of their first scenario. */
+    public SweepTask named(String subject) {
+        name = subject;
+        return this;
     }
 
     /** Evaluates every run against thresholds. */
@@ -72,7 +80,7 @@ public final class SweepTask implements StudyTask {
 
     @Override
     public Plan plan() {
-        return new Plan(plan.name(), output.setUp(plan), plan.cells(), plan.runs());
+        return new Plan(name, output.setUp(plan), plan.cells(), plan.runs());
     }
 
     @Override

@@ -108,7 +108,8 @@ public final class BaselineCompareCommand extends Subcommand {
                 comparison,
                 execution,
                 result -> compareCosts(baseline.costs(), result, repeat, allowed));
-        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
+        SweepTask task = new SweepTask(execution, output).named(name);
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 
     private int repeat(@Nullable Costs before) {

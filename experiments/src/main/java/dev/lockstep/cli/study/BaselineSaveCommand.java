@@ -69,7 +69,8 @@ public final class BaselineSaveCommand extends Subcommand {
             place.save(baseline);
             return Optional.of(baseline);
         });
-        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
+        SweepTask task = new SweepTask(execution, output).named(selection.name());
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 
     private Costs measureCosts(SweepPlan plan, int repeat, Summary summary) {

@@ -82,7 +82,8 @@ public final class BenchCommand extends Subcommand {
         SweepExecution execution = selection.execution(suite);
 
         BenchOutput output = new BenchOutput(suite, execution, Spawning.measure(suite), this::rerunArguments, csv);
-        return ExitCode.of(CommandEntryPoint.run(new SweepTask(execution, output), session), session);
+        SweepTask task = new SweepTask(execution, output).named(selection.name());
+        return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 
     private List<String> rerunArguments(String name, List<String> assignments) {

@@ -44,6 +44,16 @@ class BaselineCommandTest {
     }
 
     @Test
+    void theHistoryNamesTheSuiteAndTheBaselineInsteadOfTheFirstCase() {
+        execute("baseline", "save", "first", "--suite", suite, "--seeds", "1..2");
+        execute("baseline", "compare", "first");
+
+        assertThat(execute("history", "--json").out)
+                .contains("\"subject\":\"first\"")
+                .doesNotContain("\"subject\":\"quick-echo");
+    }
+
+    @Test
     void aBaselineIsComparedExactlyAndARegressionHasAnExitCode() throws IOException {
         Path file = folder.resolve("baseline.json");
         Output saved = execute("baseline", "save", file.toString(), "--suite", suite);
