@@ -81,7 +81,7 @@ public final class CapacityReport {
     }
 
     private static boolean hasNoLoad(CellCapacity cell) {
-        return !cell.sustainsLoad() && cell.failure() == null;
+        return cell.saturation() != null && !cell.sustainsLoad();
     }
 
     private Optional<Verdict> verdict(Tone tone, String text, Predicate<CellCapacity> applies) {

@@ -73,9 +73,10 @@ public final class CapacitySweep {
     private CellCapacity search(Cell cell, int workers, ProgressListener listener, SweepSink sink) {
         SaturationSearch search = new SaturationSearch(plans.get(cell.index()), workers, listener, sink);
         try {
-            return new CellCapacity(cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve), null);
+            return new CellCapacity(cell, naming(cell, hasCurves ? search::run : search::runWithoutCurve));
         } catch (SaturationFailedException failure) {
-            return new CellCapacity(cell, null, failure);
+            // the sink has received the failed run
+            return new CellCapacity(cell, null);
         }
     }
 

@@ -10,13 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The outcome of the saturation search in one cell.
  *
  * @param saturation null if a check failed
- * @param failure null unless a check failed
  */
 @Internal
-public record CellCapacity(
-        Cell cell,
-        @Nullable Saturation saturation,
-        @Nullable SaturationFailedException failure) {
+public record CellCapacity(Cell cell, @Nullable Saturation saturation) {
 
     /** Returns the capacity, or null if a check failed or some seed has no saturation point. */
     public @Nullable Estimate rate() {
