@@ -39,6 +39,9 @@ class ForwardingTest {
             "RenewalLoad.start",
             "KnownFailures$Guard.undecided",
             "UndecidedRuns.completed",
+            "RunLog$1.completed",
+            "BaselineSaveOutput.completed",
+            "BaselineSaveOutput.outcome",
             "SerialLoop$Output.send",
             "SerialLoop$Output.setTimer",
             "SerialLoop$Output.cancelTimer");
@@ -60,6 +63,12 @@ class ForwardingTest {
             new Exemption(
                     "(.+Output|BottleneckAnalysis|SweepAnalysis|SweepFolder.Both|UndecidedRuns).rejected .*",
                     "takes a rejected run like any other, from completed()"),
+            new Exemption(
+                    "RunLog.1.rejected .*", "passes a rejected run on as completed, because every run is recorded"),
+            new Exemption(
+                    "BaselineSaveOutput.(columns|metrics|saved) .*",
+                    "a baseline has no directory of runs, and no range over fits"),
+            new Exemption("ProgressListener.2.(poll|pollAt) .*", "exists to turn the position of a poll into a report"),
             new Exemption("(Simulation|Partitions?)\\..*", "refers to other partitions, and does not stand in for one"),
             new Exemption(
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",

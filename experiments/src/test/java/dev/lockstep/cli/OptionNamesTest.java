@@ -91,7 +91,7 @@ class OptionNamesTest {
     void aListOfSeedsRunsExactlyThoseSeeds() {
         String output = execute(1, "run echo-test --seeds 9,1,4..5 --threshold latency.p50<1ns");
 
-        assertThat(output).startsWith("seed 9").contains("4, from the seeds 9,1,4..5");
+        assertThat(output).contains(", seeds 9,1,4..5\n", "over 4 trials");
         JsonNode listed = json("run echo-test --seeds 3,4,9");
         assertThat(listed.path("seeds").asText()).isEqualTo("3,4,9");
         assertThat(listed.path("events").asLong())

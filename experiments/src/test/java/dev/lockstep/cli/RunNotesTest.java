@@ -84,20 +84,25 @@ class RunNotesTest {
     @Test
     void theTitleOfASweepNamesWhatVaries() {
         assertThat(output("sweep raft --set protocol=raft,gossip --set duration=3s --seeds 1 --report @page.md"))
-                .startsWith("sweep   scenario raft, gossip ");
+                .startsWith("raft | gossip, ");
         assertThat(directory.resolve("page.md")).content().contains("Sweep of raft, gossip over protocol");
     }
 
     private void assertInEveryFormat(String command) throws IOException {
         assertReported(output(command));
-        assertReported(output(command + " --summary"));
+        assertNoted(output(command + " --summary"));
         assertReported(output(command + " --json --report @page.html"));
         assertReported(Files.readString(directory.resolve("page.html")));
     }
 
+    /** The window is a detail, which a summary omits. */
     private static void assertReported(String output) {
+        assertThat(output).containsOnlyOnce("for latency, throughput and costs");
+        assertNoted(output);
+    }
+
+    private static void assertNoted(String output) {
         assertThat(output.replaceAll("\\s+", " "))
-                .containsOnlyOnce("for latency, throughput and costs")
                 .containsOnlyOnce("retryTimeout=1s, not the election, sets the downtime in ")
                 .containsOnlyOnce("defaults of an earlier release")
                 .containsPattern("the latest is \\d+ \\(in \\d+ runs\\)");

@@ -139,8 +139,8 @@ class EveryDoorTest {
         Output sweep = sweep("--parallel", "2", "--out", folder.resolve("two").toString());
         assertThat(sweep.exitCode).isZero();
         assertThat(sweep.out)
-                .containsPattern("nodes +options.failoverTimeout +runs +violations +longestOutageSeconds")
-                .containsPattern("3 +100ms +2 +0 +0\\.09\\d+ ± ");
+                .containsPattern("nodes +options.failoverTimeout +longest outage time \\(s\\)")
+                .containsPattern("3 +100ms +0\\.09\\d+ ± ");
         sweep("--parallel", "1", "--out", folder.resolve("one").toString());
         assertThat(folder.resolve("two").resolve("runs.csv"))
                 .hasSameBinaryContentAs(folder.resolve("one").resolve("runs.csv"));

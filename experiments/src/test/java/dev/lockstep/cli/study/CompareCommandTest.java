@@ -45,7 +45,7 @@ class CompareCommandTest {
                 .startsWith("echo-test: ")
                 .contains("0.5 or 80 ms round trip", "seeds 1..4\nall checks held in all runs\n")
                 .containsPattern(SLOWER + " +80\\.02 \\(\\+15,584 %\\)")
-                .containsPattern("p50 latency \\(ms\\)  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
+                .containsPattern("p50 latency \\(ms\\)  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.51 .*●")
                 .contains("paired by seed, seeds 1..4;")
                 .containsPattern(
                         "p50 latency \\(ms\\) of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
@@ -190,14 +190,14 @@ class CompareCommandTest {
     void theTableOfAPageIsFollowedByChartsThatHaveLabelsAndTicksAtTheSweptValues() throws IOException {
         Path page = folder.resolve("page.html");
         for (String command : List.of("compare echo-test --arm " + SLOWER, "sweep echo-test")) {
-            String options = " --set nodes=3,7 --seeds 1..2 --measure latency.p99 --report";
+            String options = " --set workload.openLoop.rate=30,70 --seeds 1..2 --measure throughput --report";
             Output output = run(Stream.concat(Stream.of((command + options).split(" ")), Stream.of(page.toString()))
                     .toArray(String[]::new));
-            assertThat(output.out).contains("p99 latency (ms)");
+            assertThat(output.out).contains("throughput (op/s)");
             String html = Files.readString(page);
             assertThat(html.substring(html.indexOf("</table>"), html.indexOf("<details>\n<summary>Data")))
-                    .contains("<figcaption>p99 latency (ms) by nodes</figcaption>");
-            assertThat(html).containsPattern("\"categories\":\\[\"3.0\",\"7.0\"]");
+                    .contains("<figcaption>throughput (op/s) by workload.openLoop.rate</figcaption>");
+            assertThat(html).containsPattern("\"categories\":\\[\"30.0\",\"70.0\"]");
         }
     }
 

@@ -204,6 +204,11 @@ public final class RunLog {
             }
 
             @Override
+            public void ended(SweepRun run) {
+                next.ended(run);
+            }
+
+            @Override
             public void rejected(SweepRun run) {
                 synchronized (RunLog.this) {
                     next.completed(run);

@@ -3,7 +3,7 @@
  * open-loop workload until a threshold such as {@code steady.p99<100ms} is violated, then bisects between the last
  * passing and the first failing rate. Each seed yields one rate, and the seeds together yield a confidence interval.
  *
- * <p>Its types are internal.
+ * <p>Its types are internal, except those that appear in the signatures of the supported API.
  */
 @NullMarked
 package dev.lockstep.saturation;
