@@ -42,7 +42,7 @@ class FaultNotesTest {
                 "run FILE --set clients=0 | :",
                 "real FILE --duration 200ms --warm-up 0s | :",
                 "run FILE --trials 3 | in 3 of 3 runs:",
-                "sweep FILE --set nodes=3,5 --seeds 1..2 | in 2 of 2 runs of cell 0 (nodes=3), 2 of 2 runs of cell 1",
+                "sweep FILE --set nodes=3,5 --seeds 1..2 | in 2 of 2 runs of nodes=3, 2 of 2 runs of nodes=5",
                 "compare FILE --arm nodes=5 --seeds 1..2 | in 2 of 2 runs of",
                 "saturate FILE --seeds 1..2 --precision 50% --most 400 | runs:"
             })
