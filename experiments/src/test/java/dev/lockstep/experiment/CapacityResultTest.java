@@ -78,7 +78,8 @@ class CapacityResultTest {
         assertThat(latency.firstEntry().getValue().mean()).isBetween(20.0, 30.0);
         assertThat(latency.lastEntry().getValue().mean()).isGreaterThan(200);
         assertThat(result.toString())
-                .containsPattern("note: .*arm=three")
+                .containsPattern("20ms +three +5\\d")
+                .doesNotContain("overloaded")
                 .isEqualTo(grid.parallel(1).capacity(0.05, 1_000).toString());
         assertThatThrownBy(result::estimate).hasMessageContaining("4 cells are selected");
     }
