@@ -211,9 +211,9 @@ public final class ComparisonReport {
             labelled.findings().forEach(report.section("Findings")::prose);
         }
         if (!measures().isEmpty()) {
-            // on a page, the charts replace the column of bars
+            // text has the names that options use; a page has labels, and charts instead of the column of bars
             report.section("Differences").charts(charts::forests);
-            report.table(labelled.table(), () -> labelled.table().toTable().without(BARS));
+            report.table(table(), () -> labelled.table().toTable().without(BARS));
             report.gap().prose(legend()).textOnly(List.of(barLegend())).gap();
             report.section("Metrics").pageOnly(() -> labels.glossary(measures()));
         }

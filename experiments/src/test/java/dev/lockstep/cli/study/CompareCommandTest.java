@@ -45,7 +45,7 @@ class CompareCommandTest {
                 .startsWith("echo-test: ")
                 .contains("0.5 or 80 ms round trip", "seeds 1..4\nall checks held in all runs\n")
                 .containsPattern(SLOWER + " +80\\.02 \\(\\+15,584 %\\)")
-                .containsPattern("p50 latency \\(ms\\)  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.51 .*●")
+                .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+79\\.51 .*●")
                 .contains("paired by seed, seeds 1..4;")
                 .containsPattern(
                         "p50 latency \\(ms\\) of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
@@ -109,7 +109,7 @@ class CompareCommandTest {
         assertThat(output.out)
                 .contains("3 or 5 nodes", "24 of 24 runs")
                 .containsPattern("nodes +variant +arm +p50")
-                .containsPattern("p50 latency \\(ms\\) +5  many +" + SLOWER)
+                .containsPattern("latencyP50Millis +5  many +" + SLOWER)
                 .containsPattern("p50 latency \\(ms\\) of " + SLOWER
                         + " is [\\d.]+( to [\\d.]+)? times that of echo-test in all 4 cells\\.");
     }
