@@ -169,6 +169,12 @@ public final class SimulationHooks {
         return storage == null ? 0 : storage.sharedSyncNanos();
     }
 
+    /** Like {@link #sharedSyncNanos}, but time in which several syncs are pending counts once. */
+    public long sharedPendingNanos(int node) {
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? 0 : storage.sharedPendingNanos();
+    }
+
     /** Returns whether a node is paused. */
     public boolean isPaused(int node) {
         return (nodes.flags(node) & NodeTable.PAUSED) != 0;
@@ -219,6 +225,11 @@ public final class SimulationHooks {
         return thread == 0
                 ? total - nodes.sumOfWorkers(node, counter)
                 : counter.applyAsLong(nodes.workerThreads(node).get(thread - 1));
+    }
+
+    /** Returns the total time during which at least one entry has waited in a node's inbox. */
+    public long inboxOccupiedNanos(int node) {
+        return nodes.inboxes.occupiedNanos(node, simulation.nowNanos());
     }
 
     /** Returns the number of entries that are waiting in a node's inbox. */

@@ -234,6 +234,12 @@ public final class SimulatedStorage implements Storage {
         return queue.sharedLatencyNanos();
     }
 
+    /** Like {@link #sharedSyncNanos}, but time in which several syncs are pending counts once. */
+    @Internal
+    public long sharedPendingNanos() {
+        return queue.sharedPendingNanos();
+    }
+
     /**
      * Returns the time that the disk has spent writing for this node, in nanoseconds. A shared fsync counts for the
      * node that requested it first.

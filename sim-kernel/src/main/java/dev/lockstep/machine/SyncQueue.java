@@ -33,6 +33,7 @@ final class SyncQueue {
     private long busyUntilNanos;
     private long busyNanos;
     private long sharedLatencyNanos;
+    private long sharedPendingNanos;
 
     /** When the shared disk completes the last blocking sync, which a later sync of the same callback cannot join. */
     private long blockedUntilNanos;
@@ -76,6 +77,10 @@ final class SyncQueue {
 
     long sharedLatencyNanos() {
         return sharedLatencyNanos;
+    }
+
+    long sharedPendingNanos() {
+        return sharedPendingNanos;
     }
 
     long syncNanos() {
@@ -177,9 +182,9 @@ final class SyncQueue {
             double writeNanos,
             boolean blocks,
             @Nullable Sync sync) {
+        long startNanos = Math.max(requestNanos, busyUntilNanos);
         // the syncs of a node that is slower than its shared disk also run sequentially
         if (shared == null || diskFactor > shared.factor()) {
-            long startNanos = Math.max(requestNanos, busyUntilNanos);
             long tookNanos = Math.max(0, Math.round((fsyncNanos + writeNanos) * diskFactor));
             busyUntilNanos = startNanos + tookNanos;
             busyNanos += shared == null ? tookNanos : 0;
@@ -195,6 +200,7 @@ final class SyncQueue {
             busyNanos += tookNanos;
             busyUntilNanos = Math.max(busyUntilNanos, requestNanos + (doneNanos - arrivalNanos));
             sharedLatencyNanos += busyUntilNanos - requestNanos;
+            sharedPendingNanos += busyUntilNanos - startNanos;
             blockedUntilNanos = blocks ? doneNanos : blockedUntilNanos;
             if (sync != null) {
                 sync.sharedNanos = doneNanos - arrivalNanos;

@@ -40,8 +40,10 @@ class InboxMeterTest {
         simulation.runUntil(60);
         // two entries have waited 50 ns each so far
         assertThat(simulation.inboxNanos(0)).isEqualTo(100);
+        assertThat(simulation.hooks().inboxOccupiedNanos(0)).isEqualTo(50);
         simulation.runUntil(1_000);
         assertThat(simulation.inboxNanos(0)).isEqualTo(100 + 200);
+        assertThat(simulation.hooks().inboxOccupiedNanos(0)).isEqualTo(200);
         assertThat(simulation.longestInbox(0)).isEqualTo(2);
         assertThat(simulation.cpuNanos(0)).isEqualTo(300);
     }
@@ -53,6 +55,7 @@ class InboxMeterTest {
         simulation.schedule(50, host -> host.crash(0, DiskFate.KEEP));
         simulation.runUntil(1_000);
         assertThat(simulation.inboxNanos(0)).isEqualTo(3 * 40);
+        assertThat(simulation.hooks().inboxOccupiedNanos(0)).isEqualTo(40);
         assertThat(simulation.longestInbox(0)).isEqualTo(3);
     }
 

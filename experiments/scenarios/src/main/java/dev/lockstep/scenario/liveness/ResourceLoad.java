@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * utilization alone is not enough, because a closed loop or group commit keeps a resource busy with short queues. It is enough for a
  * network queue, which drops messages instead of delaying them.
  *
+ * <p>An inbox is busy while it is not empty. A burst of 100 messages that take 0.1 ms each keeps it busy for 10 ms, although their waits
+ * add up to 500 ms. Unlike CPU time, this includes the waits for a shared core and for a blocking write.
+ *
  * <p>A guest hides its queues. It may write behind its own lock, so utilization is enough for its disk. It may abandon a slow transfer,
  * so any wait for a congestion window counts.
  */
@@ -152,6 +155,7 @@ public final class ResourceLoad {
         private long overflows;
         private long syncs;
         private long sharedSyncNanos;
+        private long sharedPendingNanos;
 
         Counters(int node) {
             this.node = node;
@@ -200,9 +204,9 @@ public final class ResourceLoad {
 
         /** The mean wait follows from Little's law. The inbox of a paused node fills without any load. */
         private void readInbox(long elapsedNanos) {
-            long waited = host.inboxNanos(node) - totalNanos[INBOX];
-            totalNanos[INBOX] += waited;
-            busyNanos[INBOX] = host.hooks().isPaused(node) ? 0 : Math.min(elapsedNanos, waited);
+            long occupied = host.hooks().inboxOccupiedNanos(node) - totalNanos[INBOX];
+            totalNanos[INBOX] += occupied;
+            busyNanos[INBOX] = host.hooks().isPaused(node) ? 0 : Math.min(elapsedNanos, occupied);
             delayNanos[INBOX] = 0;
             for (int thread = 0; thread < departures.length; thread++) {
                 delayNanos[INBOX] += readMeanWait(thread);
@@ -217,17 +221,20 @@ public final class ResourceLoad {
             return waited / Math.max(1, Integer.toUnsignedLong(departed));
         }
 
-        /** On a shared disk, a sync also waits for those of other nodes. */
+        /** On a shared disk, a sync also waits for those of other nodes. The disk is busy for a node while one of its syncs is pending. */
         private void readDisk(long elapsedNanos) {
             long shared = host.hooks().sharedSyncNanos(node) - sharedSyncNanos;
             long started = host.hooks().syncs(node) - syncs;
             long latency = Math.max(shared, host.diskNanos(node) - totalNanos[DISK]);
             long meanLatency = latency / Math.max(1, started);
+            // a sync is counted when it is requested, so what exceeds this sample is left for the next
+            long pending = Math.min(elapsedNanos, host.hooks().sharedPendingNanos(node) - sharedPendingNanos);
+            sharedPendingNanos += pending;
             sharedSyncNanos += shared;
             syncs += started;
             accept(DISK, host.diskNanos(node), elapsedNanos);
             backlogNanos[DISK] = Math.max(backlogNanos[DISK], meanLatency - elapsedNanos);
-            busyNanos[DISK] = Math.max(busyNanos[DISK], Math.min(elapsedNanos, latency));
+            busyNanos[DISK] = Math.max(busyNanos[DISK], Math.min(pending, latency));
             delayNanos[DISK] = Math.max(delayNanos[DISK], meanLatency);
         }
 
