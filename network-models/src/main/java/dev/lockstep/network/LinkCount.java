@@ -26,7 +26,7 @@ public final class LinkCount {
     }
 
     /** Returns whether any set contains the link. */
-    boolean contains(int from, int to) {
+    public boolean contains(int from, int to) {
         if (sets == 0) {
             return false;
         }

@@ -106,6 +106,40 @@ public final class QuorumConnectivity {
         return false;
     }
 
+    /** Returns the clients that are linked to a replica that is linked to a quorum. Here a link must work in both directions. */
+    BitSet clientsWithQuorum(Quorum quorum) {
+        BitSet found = new BitSet();
+        BitSet others = new BitSet();
+        others.set(replicas, size);
+        others.andNot(down);
+        for (int node = down.nextClearBit(0);
+                node < replicas && !others.isEmpty();
+                node = down.nextClearBit(node + 1)) {
+            BitSet clients = linkedTo(node, others);
+            if (!clients.isEmpty()
+                    && quorum.isLedBy(node, linkedTo(node, sendersTo(node).get(0, replicas)))) {
+                found.or(clients);
+                others.andNot(clients);
+            }
+        }
+        return found;
+    }
+
+    private BitSet linkedTo(int node, BitSet peers) {
+        BitSet linked = (BitSet) peers.clone();
+        reversedCuts.removeReceivers(node, linked);
+        for (int peer = linked.nextSetBit(0); peer >= 0; peer = linked.nextSetBit(peer + 1)) {
+            if (peer != node && reversedCuts.contains(peer, node)) {
+                linked.clear(peer);
+            }
+        }
+        return linked;
+    }
+
+    boolean isComplete() {
+        return active.isEmpty();
+    }
+
     /** Returns the nodes that {@code node} can receive from, including itself; empty if it is down. */
     private BitSet sendersTo(int node) {
         BitSet senders = new BitSet(size);

@@ -16,6 +16,7 @@ import dev.lockstep.measure.waits.ClientWaits;
 import dev.lockstep.measure.waits.Excuse;
 import dev.lockstep.measure.waits.Excuses;
 import dev.lockstep.measure.waits.Overdue;
+import dev.lockstep.measure.waits.ServiceEvidence;
 import dev.lockstep.measure.waits.TimeLimit;
 import dev.lockstep.measure.waits.Wait;
 import dev.lockstep.node.Internal;
@@ -35,13 +36,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A run may end before the timeout expires, and replicas may make progress without serving any client. The check is
  * therefore undecided if no operation succeeded, or if the run ends in a stall of all operations, of reads or of
- * writes. In a scenario run, the check also fails if a single client goes unserved although a quorum is available.
+ * writes. In a scenario run, the check also fails if a single client goes unserved although a quorum is available,
+ * and passes only if nearly all requests were served in time.
  */
 public final class Watchdog implements Invariant {
 
     /** The name of the check. */
     @Internal
     public static final String NAME = "progress";
+
+    /** The voters can change between faults, so a protocol's quorum rule is applied again at this interval. */
+    private static final long RULE_INTERVAL_NANOS = 1_000_000_000;
 
     private final Cluster cluster;
     private final long timeoutNanos;
@@ -54,9 +59,11 @@ public final class Watchdog implements Invariant {
     private final IntUnaryOperator localId;
     private final QuorumConnectivity connectivity;
     private final @Nullable ClientStarvation starvation;
+    private final @Nullable ServiceEvidence evidence;
     private final AnySuccess anySuccess;
     private boolean isReachable = true;
     private long reachabilityChangedNanos;
+    private long ruleDueNanos = Long.MAX_VALUE;
 
     /** Null unless the operations are shared with the metrics. */
     private @Nullable OperationLookup lookup;
@@ -89,6 +96,7 @@ public final class Watchdog implements Invariant {
                 new Quorum(cluster.replicas(), quorum, null),
                 IntUnaryOperator.identity(),
                 null,
+                null,
                 new AnySuccess(),
                 Excuses.WITHOUT_EVIDENCE);
     }
@@ -98,6 +106,7 @@ public final class Watchdog implements Invariant {
      *
      * @param localId maps a run-wide node id to its group-local id, or to -1 if the node belongs to another group
      * @param starvation the per-client check; null to check only the group as a whole
+     * @param evidence the condition for a pass; null if {@code starvation} is
      * @param anySuccess shared by the checks of all groups
      */
     @Internal
@@ -107,11 +116,13 @@ public final class Watchdog implements Invariant {
             Quorum quorum,
             IntUnaryOperator localId,
             @Nullable ClientStarvation starvation,
+            @Nullable ServiceEvidence evidence,
             AnySuccess anySuccess,
             Excuses excuses) {
         this.excuses = excuses;
         this.anySuccess = anySuccess;
         this.starvation = starvation;
+        this.evidence = evidence;
         this.cluster = group;
         this.timeoutNanos = timeout.toNanos();
         this.waits = starvation == null ? new ClientWaits() : starvation.waits();
@@ -151,8 +162,14 @@ public final class Watchdog implements Invariant {
         if (starvation != null) {
             starvation.observe(timeNanos, node, event, operation);
         }
+        if (evidence != null) {
+            evidence.observe(timeNanos, node, event, operation);
+        }
         if (quorum.rule() != null) {
             quorum.follow(node, event);
+            if (timeNanos >= ruleDueNanos) {
+                updateClientsWithQuorum(timeNanos);
+            }
             if (!isReachable && event.isProgress()) {
                 updateReachability(timeNanos);
             }
@@ -196,6 +213,9 @@ public final class Watchdog implements Invariant {
         if (starvation != null) {
             starvation.finish(endNanos);
         }
+        if (evidence != null && undecided().isEmpty()) {
+            evidence.finish(endNanos);
+        }
     }
 
     @Override
@@ -209,7 +229,10 @@ public final class Watchdog implements Invariant {
             return List.of();
         }
         List<Undecided> first = excuses.undecided().isEmpty() ? stallOfGroup() : excuses.undecided();
-        return starvation != null && first.isEmpty() ? starvation.undecided() : first;
+        if (!first.isEmpty() || starvation == null || evidence == null) {
+            return first;
+        }
+        return starvation.undecided().isEmpty() ? evidence.undecided() : starvation.undecided();
     }
 
     private List<Undecided> stallOfGroup() {
@@ -274,6 +297,17 @@ public final class Watchdog implements Invariant {
             connectivity.end(event.fault());
         }
         updateReachability(timeNanos);
+        updateClientsWithQuorum(timeNanos);
+    }
+
+    /** While everything is connected, no state of the protocol's rule can stop the clocks. */
+    private void updateClientsWithQuorum(long timeNanos) {
+        if (evidence != null) {
+            boolean isComplete = connectivity.isComplete();
+            evidence.reachQuorum(
+                    timeNanos, connectivity.clientsWithQuorum(isComplete ? quorum.withoutRule() : quorum), isComplete);
+            ruleDueNanos = isComplete ? Long.MAX_VALUE : timeNanos + RULE_INTERVAL_NANOS;
+        }
     }
 
     /** Without a quorum, cuts between replicas do not matter, and following them takes quadratic memory. */

@@ -117,9 +117,9 @@ public final class ClientStarvation {
         }
         boolean isSuccess = event instanceof ClientEvent.Succeeded;
 
-        examine(waits.of(operation.client, null), timeNanos, isSuccess);
+        examine(waits.of(operation.client, null), timeNanos);
         if (kind != null) {
-            examine(waits.of(operation.client, kind), timeNanos, isSuccess);
+            examine(waits.of(operation.client, kind), timeNanos);
             followKey(timeNanos, operation, kind, isSuccess);
             if (isSuccess || event instanceof ClientEvent.Failed) {
                 (isSuccess ? succeeded : rejected).add(kind);
@@ -138,13 +138,6 @@ public final class ClientStarvation {
             keys.served(timeNanos, completed, kind);
         } else if (completed.startNanos >= promptFromNanos) {
             keys.unserved(timeNanos, completed, true);
-        }
-    }
-
-    private void examine(Wait wait, long nowNanos, boolean isEnding) {
-        examine(wait, nowNanos);
-        if (isEnding) {
-            examineAcrossFaults(wait, nowNanos);
         }
     }
 
@@ -236,29 +229,15 @@ public final class ClientStarvation {
                 BinaryOperator.maxBy(SEVERITY));
     }
 
-    /**
-     * Marks the check undecided if a wait far exceeds the total duration of the faults in it. With frequent faults no
-     * single period is long enough for a verdict, but such a wait must not pass.
-     */
-    private void examineAcrossFaults(Wait wait, long nowNanos) {
-        if (nowNanos - wait.sinceNanos <= MIN_LIMIT_NANOS || undecided != null) {
-            return;
-        }
-        long faultyNanos = period.faultyNanos(nowNanos) - period.faultyNanos(wait.sinceNanos);
-        long unexplainedNanos = nowNanos - wait.sinceNanos - 2 * faultyNanos;
-        if (faultyNanos > 0
-                && wait.invoked >= Math.max(implausibleLosses, Wait.MIN_FAILURES_OF_KIND)
-                && waits.wereOthersServed(wait)
-                && unexplainedNanos > limits.limit().toNanos()) {
-            String reason = describe(wait, nowNanos) + ", with faults in effect for only "
-                    + DurationText.formatNanos(faultyNanos) + " of that time";
-            undecided = undecidedSince(wait.sinceNanos, 0, reason);
-        }
-    }
-
     /** Returns whether the pending operations block the client from invoking others. */
     private boolean isBlocked(Wait wait) {
         return limits.isClosedLoop() && wait.kind == null && wait.pending > 0 && wait.pending == wait.invoked;
+    }
+
+    /** Returns whether the protocol lacks the kind of an operation, as far as is known. */
+    boolean mayReject(AwaitedOperation operation) {
+        OperationKind kind = operation.kind();
+        return !waits.hasRowsFor(kind) || isUnsupported(kind);
     }
 
     /**
@@ -267,8 +246,8 @@ public final class ClientStarvation {
      */
     private boolean isUnsupported(@Nullable OperationKind kind) {
         return kind != null
-                && limits.supports(kind) == null
                 && rejected.contains(kind)
+                && limits.supports(kind) == null
                 && !succeeded.contains(kind)
                 && period.has(Excuse.UNSUPPORTED_KIND);
     }
@@ -293,7 +272,7 @@ public final class ClientStarvation {
                 .or(this::clientWithoutWrites)
                 .or(() ->
                         keys.suspicion(endNanos).map(streak -> undecidedSince(streak.firstNanos, 0, streak.describe())))
-                .orElse(undecided);
+                .orElse(null);
     }
 
     /**
@@ -364,7 +343,7 @@ public final class ClientStarvation {
         return undecided == null ? List.of() : List.of(undecided);
     }
 
-    private static Undecided undecidedSince(long sinceNanos, long operations, String reason) {
+    static Undecided undecidedSince(long sinceNanos, long operations, String reason) {
         return new Undecided(
                 Watchdog.NAME, "the period since " + DurationText.formatNanos(sinceNanos), operations, reason);
     }

@@ -2,6 +2,7 @@ package dev.lockstep.measure.waits;
 
 import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,12 @@ public interface ProgressLimits {
 
     /** Returns the probability that the network delivers all messages of one attempt at an operation. */
     double deliveryProbability();
+
+    /** Returns the same for messages that the links may retransmit. */
+    double deliveryWithRetransmission();
+
+    /** Returns whether a resource of these nodes, by their run-wide ids, is known to have been saturated for a tenth of an interval. */
+    boolean wasSaturated(IntStream nodes, long fromNanos, long untilNanos);
 
     /** Returns whether a client invokes its next operation only after an earlier one has completed. */
     boolean isClosedLoop();

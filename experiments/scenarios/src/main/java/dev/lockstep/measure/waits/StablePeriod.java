@@ -3,7 +3,6 @@ package dev.lockstep.measure.waits;
 import dev.lockstep.data.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
-import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -11,9 +10,6 @@ import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.PermanentFault;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +47,6 @@ final class StablePeriod {
     /** The total time in earlier periods during which a fault was active. */
     private long faultyNanos;
 
-    /** That time at the start of each period, and whether the period added to it. */
-    private final NavigableMap<Long, FaultyTime> history = new TreeMap<>();
-
-    private record FaultyTime(long nanos, boolean isGrowing) {}
-
     private boolean hasChanged;
     private boolean wasAdministered;
 
@@ -83,12 +74,7 @@ final class StablePeriod {
     }
 
     private boolean affectsGroup(Fault fault) {
-        return FaultType.of(fault).scope() != FaultType.Scope.PLAN
-                && !isSlightClockError(fault)
-                && (fault.targets().isEmpty()
-                        || fault.targets().stream()
-                                .anyMatch(target ->
-                                        target.isRole() || nodes.isMember().test(target.id())));
+        return nodes.isAffectedBy(fault) && !isSlightClockError(fault);
     }
 
     /** Returns whether a fault is a clock error small enough to occur in a healthy cluster. */
@@ -100,9 +86,8 @@ final class StablePeriod {
 
     /** Begins a new period with an event that {@linkplain #isEndedBy ends} the current one. */
     void begin(long timeNanos, int node, ProtocolEvent event) {
-        faultyNanos = faultyNanos(timeNanos);
+        faultyNanos += faults.isEmpty() ? 0 : timeNanos - beganNanos;
         faults.follow(timeNanos, node, event);
-        history.put(timeNanos, new FaultyTime(faultyNanos, !faults.isEmpty()));
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         hasChanged = true;
         beganNanos = timeNanos;
@@ -180,12 +165,6 @@ final class StablePeriod {
      */
     boolean survivesLostRequests() {
         return guarantees.completesEveryOperation() || !guarantees.tolerated().isEmpty();
-    }
-
-    /** Returns for how long a fault had been active by a given time. */
-    long faultyNanos(long timeNanos) {
-        Map.Entry<Long, FaultyTime> last = history.floorEntry(timeNanos);
-        return last == null ? 0 : last.getValue().nanos + (last.getValue().isGrowing ? timeNanos - last.getKey() : 0);
     }
 
     /** Returns the replicas outside the healthy quorum. */

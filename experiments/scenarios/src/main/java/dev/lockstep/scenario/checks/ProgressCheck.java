@@ -13,6 +13,8 @@ import dev.lockstep.measure.waits.Excuses;
 import dev.lockstep.measure.waits.GroupNodes;
 import dev.lockstep.measure.waits.LivenessGuarantees;
 import dev.lockstep.measure.waits.ProgressLimits;
+import dev.lockstep.measure.waits.ServiceEvidence;
+import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
@@ -20,6 +22,7 @@ import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.faults.ProtocolTimeouts;
 import dev.lockstep.scenario.liveness.Environment;
+import dev.lockstep.scenario.liveness.ResourceLoad;
 import dev.lockstep.scenario.liveness.RunExcuses;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
@@ -30,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -52,6 +56,7 @@ final class ProgressCheck implements ProgressLimits {
     private final Deployment<?> deployment;
     private final GroupIds groups;
     private final Duration watchdog;
+    private final Supplier<Optional<ResourceLoad>> load;
 
     private final List<Watchdog> watchdogs;
     private final List<ClientStarvation> starvations = new ArrayList<>();
@@ -69,7 +74,7 @@ final class ProgressCheck implements ProgressLimits {
 
     ProgressCheck(CheckedRun run, Duration watchdog, RunExcuses excuses) {
         this.run = run;
-
+        this.load = excuses::load;
         this.scenario = run.scenario();
         this.deployment = scenario.deployment();
         this.groups = GroupIds.of(scenario.groups(), run.cluster());
@@ -95,12 +100,14 @@ final class ProgressCheck implements ProgressLimits {
 
     private Watchdog watchdogOf(int group, Excuses excuses) {
         Quorum quorum = deployment.newQuorum();
+        ClientStarvation starvation = scenario.clients() == 0 ? null : starvationOf(group, excuses);
         return new Watchdog(
                 groups.one(),
                 watchdog,
                 staysHealthy() && deployment.usesBuiltInStore() ? quorum.withoutRule() : quorum,
                 node -> groups.groupOf(node) == group ? groups.within(node) : -1,
-                scenario.clients() == 0 ? null : starvationOf(group, excuses),
+                starvation,
+                starvation == null ? null : new ServiceEvidence(nodesOf(group), this, starvation),
                 anySuccess,
                 excuses);
     }
@@ -228,6 +235,19 @@ final class ProgressCheck implements ProgressLimits {
     @Override
     public double deliveryProbability() {
         return Timeouts.deliveryProbability(scenario);
+    }
+
+    @Override
+    public double deliveryWithRetransmission() {
+        return scenario.network().ordering() == LinkOrdering.DATAGRAM ? deliveryProbability() : 1;
+    }
+
+    @Override
+    public boolean wasSaturated(IntStream nodes, long fromNanos, long untilNanos) {
+        return load.get()
+                .flatMap(sampled ->
+                        sampled.saturated(nodes, kind -> true, fromNanos, untilNanos, (untilNanos - fromNanos) / 10))
+                .isPresent();
     }
 
     @Override

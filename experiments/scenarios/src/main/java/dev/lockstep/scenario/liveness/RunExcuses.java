@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -103,6 +104,11 @@ public final class RunExcuses implements Observer {
         if (hops != null) {
             hops.sample(timeNanos);
         }
+    }
+
+    /** Returns the load of a run that has ended, or nothing on real threads. */
+    public Optional<ResourceLoad> load() {
+        return Optional.ofNullable(load).map(sampling -> sampling.until(0));
     }
 
     /** Returns whether replicas share machines, and clients wait for them. */

@@ -1,0 +1,378 @@
+package dev.lockstep.measure.waits;
+
+import static dev.lockstep.measure.waits.StablePeriod.NEVER;
+
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The condition under which {@code progress} may pass, for one group. It reads no {@link Excuse} and never fails a run: a miss is
+ * undecided.
+ *
+ * <ol>
+ *   <li>No wait for a success exceeded the limit: the group's while a client reached a quorum, and each client's while everything was
+ *       connected.
+ *   <li>99 % of the requests that were invoked with a quorum succeeded within the limit. Requests beyond the capacity do not count:
+ *       those that only wait their turn, and those that found a node saturated.
+ *   <li>No client ends the run in a wait of over a fifth of the limit.
+ * </ol>
+ *
+ * <p>Faults stop these clocks, but never reset them.
+ */
+public final class ServiceEvidence {
+
+    private static final double REQUIRED_FRACTION = 0.99;
+    private static final long SECOND_NANOS = 1_000_000_000;
+    private static final long MIN_FIFTH_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 5;
+
+    private final GroupNodes nodes;
+    private final ProgressLimits limits;
+    private final ClientStarvation starvation;
+    private final Client[] clients;
+    private final Gap group = new Gap("no operation", new Clock(), "a client reached a quorum");
+    private final Clock connected = new Clock();
+
+    /** The active faults that cut links, and those that lose some messages, by their index in the plan. */
+    private final BitSet cuts = new BitSet();
+
+    private final BitSet losses = new BitSet();
+    private final BitSet down = new BitSet();
+    private boolean isImpaired;
+
+    /** Since when there has been none of those, or {@link StablePeriod#NEVER}. */
+    private long intactSinceNanos;
+
+    private long served;
+
+    /** The second of invocation of each request that missed the limit. */
+    private final Multiset<Long> missed = TreeMultiset.create();
+
+    /** The run-wide ids of the nodes that a fault has slowed down. Their saturation does not show that the load is too high. */
+    private final BitSet slowed = new BitSet();
+
+    private long slowestNanos;
+    private @Nullable Undecided undecided;
+
+    /** Creates the condition for the operations in the table of a group's starvation rule. */
+    public ServiceEvidence(GroupNodes nodes, ProgressLimits limits, ClientStarvation starvation) {
+        this.nodes = nodes;
+        this.limits = limits;
+        this.starvation = starvation;
+        this.clients = IntStream.range(nodes.group().replicas(), nodes.group().size())
+                .mapToObj(Client::new)
+                .toArray(Client[]::new);
+    }
+
+    /** Sets the clients that reach a quorum from now on, and whether all nodes and links that a quorum may need work. */
+    public void reachQuorum(long nowNanos, BitSet ids, boolean isComplete) {
+        isImpaired = !isComplete;
+        update(nowNanos);
+        group.clock.set(nowNanos, !ids.isEmpty());
+        for (Client client : clients) {
+            client.quorum.set(nowNanos, ids.get(client.id));
+        }
+    }
+
+    /** Follows an event before the table does. {@code operation} is the one that a client begins or ends with it, if any. */
+    public void observe(long nowNanos, int node, ProtocolEvent event, @Nullable AwaitedOperation operation) {
+        if (operation != null) {
+            if (event instanceof ClientEvent.Invoked) {
+                invoke(nowNanos, client(node), operation);
+            } else if (operation.isAwaited() && operation.isEvidence) {
+                complete(nowNanos, operation, event instanceof ClientEvent.Succeeded);
+            }
+        } else if (event instanceof FaultEvent.Began began && nodes.isAffectedBy(began.fault())) {
+            begin(began.index(), began.fault());
+            update(nowNanos);
+        } else if (event instanceof FaultEvent.Ended ended) {
+            cuts.clear(ended.index());
+            losses.clear(ended.index());
+            update(nowNanos);
+        } else if (event instanceof NodeLifecycle.Started) {
+            down.clear(node);
+            update(nowNanos);
+        } else if (event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Compromised) {
+            if (nodes.group().isClient(node)) {
+                forget(nowNanos, client(node));
+            } else if (event instanceof NodeLifecycle.Crashed) {
+                down.set(node);
+                update(nowNanos);
+            }
+        }
+    }
+
+    private void begin(int index, Fault fault) {
+        FaultType type = FaultType.of(fault);
+        if (type.category() == FaultType.Category.CUTS) {
+            cuts.set(index);
+        } else if (type == FaultType.DROP_MESSAGES
+                || (fault instanceof LinkFault.Degrade links && links.loss() + links.corrupt() > 0)) {
+            losses.set(index);
+        } else if (FaultType.handler(fault).slowdown(fault) != null) {
+            fault.targets().stream().filter(target -> !target.isRole()).forEach(target -> slowed.set(target.id()));
+        }
+    }
+
+    private void update(long nowNanos) {
+        connected.set(nowNanos, !isImpaired && cuts.isEmpty() && down.isEmpty());
+        intactSinceNanos = connected.isRunning && losses.isEmpty() ? Math.min(intactSinceNanos, nowNanos) : NEVER;
+    }
+
+    private Client client(int id) {
+        return clients[id - nodes.group().replicas()];
+    }
+
+    /** Nothing is owed for the pending requests of a client that has crashed or become Byzantine. */
+    private void forget(long nowNanos, Client client) {
+        client.gap.end(nowNanos);
+        if (Arrays.stream(clients).allMatch(other -> other.gap.sinceNanos == NEVER)) {
+            group.end(nowNanos);
+        }
+    }
+
+    private void invoke(long nowNanos, Client client, AwaitedOperation operation) {
+        if (starvation.waits().isByzantine(client.id) || starvation.mayReject(operation)) {
+            return;
+        }
+        operation.isEvidence = true;
+        operation.quorumClockNanos = client.quorum.isRunning ? client.quorum.read(nowNanos) : NEVER;
+        operation.wasIntact = client.newestServedNanos >= intactSinceNanos;
+        client.gap.invoke(nowNanos);
+        group.invoke(nowNanos);
+    }
+
+    private void complete(long nowNanos, AwaitedOperation operation, boolean isSuccess) {
+        Client client = client(operation.client);
+        if (!isSuccess) {
+            client.gap.fail(nowNanos, operation);
+            group.fail(nowNanos, operation);
+            if (operation.wasIntact && intactSinceNanos != NEVER && !starvation.mayReject(operation)) {
+                miss(nowNanos, operation);
+            }
+            return;
+        }
+        client.gap.end(nowNanos);
+        group.end(nowNanos);
+        long ageNanos = age(nowNanos, operation);
+        if (exceedsLimit(ageNanos)) {
+            miss(nowNanos, operation);
+        } else if (ageNanos >= 0) {
+            served++;
+            slowestNanos = Math.max(slowestNanos, ageNanos);
+        }
+        client.newestServedNanos = Math.max(client.newestServedNanos, operation.startNanos);
+        client.queueOf(operation).serve(nowNanos, operation);
+    }
+
+    /** Returns how long a request has waited with a quorum; negative if it was invoked without one. */
+    private long age(long nowNanos, AwaitedOperation operation) {
+        return client(operation.client).quorum.read(nowNanos) - operation.quorumClockNanos;
+    }
+
+    private boolean exceedsLimit(long nanos) {
+        return nanos > MIN_FIFTH_NANOS && nanos > limits.limit().toNanos();
+    }
+
+    private long fifthNanos() {
+        return limits.limit().toNanos() / 5;
+    }
+
+    private void miss(long nowNanos, AwaitedOperation operation) {
+        boolean isRejected =
+                nowNanos - operation.startNanos <= limits.promptFailure().toNanos();
+        if (isRejected || !client(operation.client).queueOf(operation).holds(nowNanos, operation)) {
+            missed.add(operation.startNanos / SECOND_NANOS);
+        }
+    }
+
+    /** Evaluates the condition at the end of the run. */
+    public void finish(long endNanos) {
+        long tailNanos = Math.min(fifthNanos(), endNanos / 2);
+        group.advanceIfPending(endNanos);
+        for (Client client : clients) {
+            client.gap.advanceIfPending(endNanos);
+            if (client.gap.sinceNanos != NEVER && client.gap.untilNanos - client.gap.sinceNanos > tailNanos) {
+                client.gap.report("before the run ended");
+            }
+        }
+        starvation
+                .waits()
+                .operations()
+                .filter(open -> open.isEvidence && age(endNanos, open) > Math.max(tailNanos, slowestNanos))
+                .forEach(open -> miss(endNanos, open));
+        if (missed.size() > allowedMisses()) {
+            // only now, because the load of most runs is measured in a repeat
+            missed.elementSet().removeIf(this::wasSaturatedIn);
+        }
+        if (undecided == null && missed.size() > allowedMisses()) {
+            String reason = String.format(
+                    Locale.ROOT,
+                    "%,d of %,d requests failed, got no response or took over %s, although a quorum was reachable; a pass allows %,d",
+                    missed.size(),
+                    served + missed.size(),
+                    DurationText.format(limits.limit()),
+                    allowedMisses());
+            undecided = new Undecided(Watchdog.NAME, "the whole run", 0, reason);
+        }
+    }
+
+    private long allowedMisses() {
+        double required = REQUIRED_FRACTION * limits.deliveryWithRetransmission();
+        long requests = served + missed.size();
+        return requests - (long) (required * (double) requests);
+    }
+
+    private boolean wasSaturatedIn(long second) {
+        IntStream unimpaired =
+                IntStream.range(0, nodes.group().size()).map(nodes.idInRun()).filter(id -> !slowed.get(id));
+        return limits.wasSaturated(unimpaired, second * SECOND_NANOS, (second + 1) * SECOND_NANOS);
+    }
+
+    /** Returns the first part of the condition that the run missed, if any. Valid after {@link #finish}. */
+    public List<Undecided> undecided() {
+        return undecided == null ? List.of() : List.of(undecided);
+    }
+
+    private final class Client {
+        final int id;
+        final Gap gap;
+
+        /** Runs while this client reaches a quorum. */
+        final Clock quorum = new Clock();
+
+        // reads may be served while writes queue for a disk
+        final Queue reads = new Queue();
+        final Queue writes = new Queue();
+
+        /** The latest invocation that has succeeded. Until one follows a fault, the client may still be failing over. */
+        long newestServedNanos = -1;
+
+        Client(int id) {
+            this.id = id;
+            this.gap = new Gap("no operation of client " + id, connected, "all nodes were connected");
+        }
+
+        Queue queueOf(AwaitedOperation operation) {
+            return operation.isReadOnly ? reads : writes;
+        }
+    }
+
+    /** The latest success among requests that may queue for the same resource. */
+    private static final class Queue {
+        private long servedNanos;
+        private long latencyNanos;
+
+        void serve(long nowNanos, AwaitedOperation operation) {
+            servedNanos = nowNanos;
+            latencyNanos = nowNanos - operation.startNanos;
+        }
+
+        /** Returns whether a request only waits its turn: the queue has moved, and the last one served had waited half as long or more. */
+        boolean holds(long nowNanos, AwaitedOperation operation) {
+            return servedNanos >= operation.startNanos && 2 * latencyNanos >= nowNanos - operation.startNanos;
+        }
+    }
+
+    /** The wait from the first request after a success to the next success. */
+    private final class Gap {
+        private final String subject;
+        private final Clock clock;
+        private final String condition;
+
+        private long sinceNanos = NEVER;
+        private long untilNanos;
+        private int pending;
+
+        /** The part of the wait in which the clock ran, and the clock's reading at {@link #untilNanos}. */
+        private long countedNanos;
+
+        private long readingNanos;
+
+        Gap(String subject, Clock clock, String condition) {
+            this.subject = subject;
+            this.clock = clock;
+            this.condition = condition;
+        }
+
+        void invoke(long nowNanos) {
+            if (sinceNanos == NEVER) {
+                sinceNanos = nowNanos;
+                readingNanos = clock.read(nowNanos);
+            }
+            advance(nowNanos);
+            pending++;
+        }
+
+        void fail(long nowNanos, AwaitedOperation operation) {
+            if (operation.startNanos >= sinceNanos && pending > 0) {
+                advance(nowNanos);
+                pending--;
+            }
+        }
+
+        void end(long nowNanos) {
+            advanceIfPending(nowNanos);
+            sinceNanos = NEVER;
+            countedNanos = 0;
+            pending = 0;
+        }
+
+        void advanceIfPending(long nowNanos) {
+            if (pending > 0) {
+                advance(nowNanos);
+            }
+        }
+
+        /** An idle interval counts for at most a fifth of the limit, so that one failure of a rare request is no long wait. */
+        private void advance(long nowNanos) {
+            long elapsedNanos = clock.read(nowNanos) - readingNanos;
+            readingNanos += elapsedNanos;
+            untilNanos = nowNanos;
+            countedNanos += pending > 0 || elapsedNanos <= MIN_FIFTH_NANOS
+                    ? elapsedNanos
+                    : Math.min(elapsedNanos, fifthNanos());
+            if (undecided == null && exceedsLimit(countedNanos)) {
+                report("for over " + DurationText.format(limits.limit()) + " in which " + condition);
+            }
+        }
+
+        void report(String when) {
+            if (undecided == null) {
+                undecided = ClientStarvation.undecidedSince(sinceNanos, 0, subject + " succeeded " + when);
+            }
+        }
+    }
+
+    /** A clock that can be stopped, but not reset. */
+    private static final class Clock {
+        private long nanos;
+        private long changedNanos;
+        private boolean isRunning = true;
+
+        long read(long nowNanos) {
+            return isRunning ? nanos + nowNanos - changedNanos : nanos;
+        }
+
+        void set(long nowNanos, boolean runs) {
+            nanos = read(nowNanos);
+            changedNanos = nowNanos;
+            isRunning = runs;
+        }
+    }
+}
