@@ -180,6 +180,20 @@ class LivenessMatrixTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> aSystemThatNeverRespondsToAFifthOfTheRequestsDoesNotPass() {
+        Stream<String> defects = cells().filter(cell -> cell.check == Check.PROGRESS
+                        && cell.scope == Scope.NO_DEFECT_WITH_THE_DEFAULT_KEYS
+                        && !cell.rejects)
+                .map(cell -> cell.changes() + "; options.victims=RANDOM; options.share=0.2");
+        return sample(
+                defects.map(changes -> dynamicTest(
+                        changes,
+                        () -> assertThat(Runner.run(scenario(changes), 1).status())
+                                .isIn(FAILED, UNDECIDED))),
+                5);
+    }
+
+    @TestFactory
     Stream<DynamicTest> anOutageLongAfterALossOfDataDoesNotPass() {
         return cells().filter(cell -> cell.check == Check.PROGRESS
                         && cell.scope == Scope.FOR_A_WHILE

@@ -97,6 +97,7 @@ class NeededExcusesTest {
             case BARE_QUORUM -> "no spare replica";
             case BANDWIDTH_LIMIT -> "a bandwidth limit was busy";
             case THROTTLED_TRANSFER -> "a throttle was delaying";
+            case RECOVERY -> "for over 5s in which all nodes were connected";
             case REAL_THREADS -> "on real threads";
             case SHARED_MACHINE -> "the CPU of machine";
             case SLOW_HOP, OVERLOAD -> "was overloaded";
@@ -144,11 +145,12 @@ class NeededExcusesTest {
     }
 
     private static void assertNeeded(Excuse excuse, Supplier<RunResult> run) {
-        boolean neverRecovers = excuse == Excuse.BAD_LUCK;
+        // one never recovers, and the TCP backoff of the other outlasts the limit
+        boolean missesCondition = excuse == Excuse.BAD_LUCK || excuse == Excuse.RECOVERY;
         RunResult excused = run.get();
         assertThat(excused.status())
                 .as("%s", excused.checks())
-                .isEqualTo(excuse.leavesUndecided() || neverRecovers ? CheckStatus.UNDECIDED : CheckStatus.PASSED);
+                .isEqualTo(excuse.leavesUndecided() || missesCondition ? CheckStatus.UNDECIDED : CheckStatus.PASSED);
         assertThat(excused.undecided().toString()).contains(reason(excuse));
 
         System.setProperty(RunExcuses.WITHOUT, excuse.name());

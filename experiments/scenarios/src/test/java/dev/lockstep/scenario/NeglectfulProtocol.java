@@ -31,7 +31,8 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
         ALL,
         ONE_CLIENT,
         READS,
-        WRITES
+        WRITES,
+        EVERY_TWENTIETH
     }
 
     /**
@@ -128,6 +129,7 @@ public final class NeglectfulProtocol implements Protocol<NeglectfulProtocol.Opt
                     case NONE -> false;
                     case ALL -> true;
                     case ONE_CLIENT -> client.id() == cluster.size() - 1;
+                    case EVERY_TWENTIETH -> invoke.operationId() % 20 == 19;
                     case READS -> invoke.operation().isReadOnly();
                     case WRITES -> !invoke.operation().isReadOnly();
                 };

@@ -238,10 +238,11 @@ public final class ServiceEvidence {
         return requests - (long) (required * (double) requests);
     }
 
+    /** Includes the next second, because an overload may begin just before the end of this one. */
     private boolean wasSaturatedIn(long second) {
         IntStream unimpaired =
                 IntStream.range(0, nodes.group().size()).map(nodes.idInRun()).filter(id -> !slowed.get(id));
-        return limits.wasSaturated(unimpaired, second * SECOND_NANOS, (second + 1) * SECOND_NANOS);
+        return limits.wasSaturated(unimpaired, second * SECOND_NANOS, (second + 2) * SECOND_NANOS);
     }
 
     /** Returns the first part of the condition that the run missed, if any. Valid after {@link #finish}. */

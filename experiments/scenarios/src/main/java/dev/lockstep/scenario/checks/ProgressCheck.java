@@ -246,7 +246,7 @@ final class ProgressCheck implements ProgressLimits {
     public boolean wasSaturated(IntStream nodes, long fromNanos, long untilNanos) {
         return load.get()
                 .flatMap(sampled ->
-                        sampled.saturated(nodes, kind -> true, fromNanos, untilNanos, (untilNanos - fromNanos) / 10))
+                        sampled.saturated(nodes, kind -> true, fromNanos, untilNanos, (untilNanos - fromNanos) / 4))
                 .isPresent();
     }
 

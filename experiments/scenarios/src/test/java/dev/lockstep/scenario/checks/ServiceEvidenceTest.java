@@ -1,0 +1,123 @@
+package dev.lockstep.scenario.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The condition for a pass of {@code progress}, on a store whose limit is five seconds. */
+class ServiceEvidenceTest {
+
+    private static final String PAUSES = "faults=[pause: {node: 0, at: 1s, lasts: 20ms, every: 1s, times: 18}]";
+    private static final String SPIKE = "costs.receiveMessage=5ms; options.givesUp=true; "
+            + "workload.openLoop.rate={spike: {base: 60, peak: 500, at: 2s, lasts: 1s}}";
+
+    private static CheckResult progress(String changes) {
+        Scenario scenario =
+                ScenarioTree.parse("""
+                protocol: neglectful
+                nodes: 3
+                clients: 2
+                workload: {openLoop: {rate: 60, operations: {keys: {count: 10}}}}
+                duration: 20s
+                """).with(List.of(changes.split("; "))).bind();
+        return Runner.run(scenario, 1).checks().stream()
+                .filter(check -> check.name().equals("progress"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertUndecided(String changes, String reason) {
+        CheckResult check = progress(changes);
+
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "options.fails=false",
+                "options.fails=true",
+                "options.fails=true; " + PAUSES,
+                "faults=[crash: {node: 2, at: 1s}]",
+                "network.loss=0.02",
+                "groups=2; nodes=6; clients=4",
+                "faults=[slow: {node: 2, at: 1s, cpuFactor: 10000}]",
+                SPIKE
+            })
+    void aStoreThatNeglectsEveryTwentiethRequestDoesNotPass(String changes) {
+        assertUndecided("options.victims=EVERY_TWENTIETH; " + changes, "requests failed, got no response or took over");
+    }
+
+    @Test
+    void oneRequestInAHundredMayFail() {
+        // 1,000 requests, one every 10 ms
+        String rejecting = "workload.openLoop={rate: 100, arrivals: CONSTANT, start: 1s, stop: 11s}; clients=1; "
+                + "options={victims: ALL, fails: true, from: 5001ms}; options.until=";
+
+        assertThat(progress(rejecting + "5101ms").status()).isEqualTo(CheckStatus.PASSED);
+        assertUndecided(rejecting + "5111ms", "11 of 1,000 requests");
+    }
+
+    @Test
+    void faultsDoNotResetTheWaitOfAGroup() {
+        assertUndecided(
+                "options={victims: ALL, from: 3s, until: 10s}; " + PAUSES,
+                "no operation succeeded for over 5s in which a client reached a quorum");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[crash: {node: [0, 1], at: 3s, lasts: 7s}]",
+                "faults=[pause: {node: [0, 1], at: 3s, lasts: 7s}]",
+                "faults=[oneWay: {from: [0], to: [1, 2], at: 3s, lasts: 7s}, oneWay: {from: [1], to: [2], at: 3s, lasts: 7s}]"
+            })
+    void nothingIsRequiredWithoutAQuorumThatIsLinkedBothWays(String faults) {
+        assertThat(progress("options={victims: ALL, from: 3s, until: 10s}; " + faults)
+                        .status())
+                .isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
+    void aRunMayNotEndDuringTheWaitOfASingleRequest() {
+        String requests = "workload={script: [{at: 1s, client: 0, kind: GET}, {at: 17s, client: 0, kind: GET}, "
+                + "{at: 18s, client: 1, kind: GET}]}";
+
+        assertThat(progress(requests + "; options={victims: ALL, from: 16s, until: 17500ms}")
+                        .status())
+                .isEqualTo(CheckStatus.UNDECIDED);
+    }
+
+    @Test
+    void theIdleTimeAfterOneFailureIsNoLongWait() {
+        String requests = "workload={script: [{at: 1s, client: 0, kind: GET}, {at: 3s, client: 0, kind: GET}, "
+                + "{at: 18s, client: 0, kind: GET}]}";
+
+        assertThat(progress(requests + "; options={victims: ALL, fails: true, from: 2s, until: 4s}")
+                        .status())
+                .isEqualTo(CheckStatus.PASSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"costs.receiveMessage=20ms; workload.openLoop.rate=150", SPIKE})
+    void aCorrectStoreThatIsOverloadedPasses(String changes) {
+        assertThat(progress(changes).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
+    void soDoesABacklogWithoutABusyResource() {
+        String narrowPipeline = "protocol=raft; options.replication={pipelineEntries: 1, maxBatchEntries: 1}; "
+                + "network.topology.mesh.delay=50ms; duration=40s";
+
+        assertThat(progress(narrowPipeline).status()).isEqualTo(CheckStatus.PASSED);
+    }
+}
