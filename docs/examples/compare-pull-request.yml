@@ -1,5 +1,5 @@
-# Copy this workflow to .github/workflows in your protocol's repository.
-# It fails a pull request that regresses a metric of suite.yaml relative to the base branch,
+# Copy this workflow to .github/workflows in a Maven or Gradle project from lockstep init.
+# It fails a pull request that regresses a metric of suite.yaml, or else of scenario.yaml, relative to the base branch,
 # and posts the comparison as one comment, which later pushes update.
 name: compare
 on: pull_request
@@ -7,6 +7,8 @@ permissions: {}
 env:
   # Replace this with Lockstep's repository. It is written here because pull requests from forks get no repository variables.
   LOCKSTEP_REPOSITORY: OWNER/NAME
+  # Replace this with the commit after the + in lockstep --version, and again whenever the project upgrades Lockstep.
+  LOCKSTEP_COMMIT: 'COMMIT'
 # One run for each pull request, so that an older push cannot overwrite the comment.
 concurrency:
   group: compare-${{ github.event.pull_request.number }}
@@ -18,37 +20,60 @@ jobs:
       contents: read
     timeout-minutes: 30
     steps:
-      - if: env.LOCKSTEP_REPOSITORY == 'OWNER/NAME'
+      - if: env.LOCKSTEP_REPOSITORY == 'OWNER/NAME' || env.LOCKSTEP_COMMIT == 'COMMIT'
         run: |
-          echo "::error::Set LOCKSTEP_REPOSITORY at the top of this workflow."
+          echo "::error::Set LOCKSTEP_REPOSITORY and LOCKSTEP_COMMIT at the top of this workflow."
           exit 1
       - uses: actions/checkout@v6
         with:
-          path: after
-      - uses: actions/checkout@v6
-        with:
-          ref: ${{ github.event.pull_request.base.sha }}
-          path: before
+          path: project
+          fetch-depth: 2 # the merge commit and its parents
       - uses: actions/checkout@v6
         with:
           repository: ${{ env.LOCKSTEP_REPOSITORY }}
           path: lockstep
+          fetch-depth: 0 # an abbreviated commit cannot be fetched alone
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      - name: Install Lockstep, which both versions are compiled against
-        run: mvn -q install -DskipTests
+      - name: Install the project's commit of Lockstep
         working-directory: lockstep
-      - name: Save the baseline of the base branch
         run: |
-          mvn -q -f before/pom.xml compile
-          lockstep/lockstep --with before baseline save before.json --suite after/suite.yaml
-      - name: Compare the pull request with it
+          git checkout -q --detach "$LOCKSTEP_COMMIT"
+          mvn -B -q install -DskipTests -Dmaven.javadoc.skip -pl '!experiments/distribution'
+          version=$(mvn -B -q -N help:evaluate -DforceStdout -Dexpression=project.version)
+          repository=$(mvn -B -q -N help:evaluate -DforceStdout -Dexpression=settings.localRepository)
+          printf '%s\n' "INSTALLED_VERSION=$version" "INSTALLED_IN=$repository" >>"$GITHUB_ENV"
+      - name: Compare the merge commit with its first parent
+        working-directory: project
         run: |
-          mvn -q -f after/pom.xml compile
-          lockstep/lockstep --with after baseline compare before.json --tolerance 5% --report comparison.html --report comparison.md
+          if [ -f suite.yaml ]; then
+            cp suite.yaml pull-request-suite.yaml
+          else
+            printf '%s\n' 'cases:' '- name: scenario' '  category: project' '  scenario:' >pull-request-suite.yaml
+            sed '/^---/d; s/^/    /' scenario.yaml >>pull-request-suite.yaml
+          fi
+
+          # Builds a commit and runs a Lockstep command with it. Both commits use one directory, because a scenario can name target/classes.
+          # A project from the zip names that zip's version and location, which this machine lacks.
+          run_at() {
+            git checkout -q --force --detach "$1"
+            git clean -q -dfx --exclude=/pull-request-suite.yaml
+            if [ -f pom.xml ]; then
+              mvn -B -q -Plockstep -Dlockstep.version="$INSTALLED_VERSION" -Dlockstep.repository="$INSTALLED_IN" \
+                compile exec:java -Dexec.mainClass=dev.lockstep.cli.Lockstep -Dexec.args="$2"
+            else
+              sed -i.original -E -e "s|^(def lockstepVersion =).*|\1 '$INSTALLED_VERSION'|" \
+                -e "s|^(def lockstepRepository =).*|\1 new File('$INSTALLED_IN')|" build.gradle
+              gradle -q --no-daemon run --args="$2"
+            fi
+          }
+
+          # The base commit in the event can be older than the one that GitHub merged into.
+          run_at "$GITHUB_SHA^1" "baseline save ../before.json --suite pull-request-suite.yaml"
+          run_at "$GITHUB_SHA" "baseline compare ../before.json --tolerance 5% --report ../comparison.html --report ../comparison.md"
       - if: always()
         uses: actions/upload-artifact@v5
         with:

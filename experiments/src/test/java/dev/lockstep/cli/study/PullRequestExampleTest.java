@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the comment step of the example workflow with a stand-in for {@code gh}. */
+/** Runs steps of the example workflow with stand-ins for {@code gh} and {@code mvn}. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 @Tag("ci")
 class PullRequestExampleTest {
@@ -56,6 +56,32 @@ class PullRequestExampleTest {
                 .isTrue();
         Files.writeString(directory.resolve("comments.json"), "[]");
         Files.createDirectory(directory.resolve("report"));
+    }
+
+    @Test
+    void theMergeIsComparedWithItsFirstParentInCleanBuildsOfTheInstalledVersion() throws Exception {
+        String project = """
+                git init -q -b main project && cd project
+                git config user.name test && git config user.email test@example.org
+                commit() { git add . && git commit -q --allow-empty -m "$1"; }
+                touch pom.xml && echo 'protocol: raft' >scenario.yaml && commit base
+                git checkout -q -b change && echo 'nodes: 5' >>scenario.yaml && commit change
+                git checkout -q main && commit parent && git merge -q --no-ff -m merge change
+                GITHUB_SHA=$(git rev-parse HEAD) INSTALLED_VERSION=7 INSTALLED_IN=/m2
+                mvn() { mkdir target && echo "$(git log -1 --format=%s) $*" >>../builds; }
+                """;
+        JsonNode compare =
+                LockstepMapper.yaml().readTree(Files.readString(WORKFLOW)).at("/jobs/compare/steps/5/run");
+
+        assertThat(bash(project + compare.textValue(), "")).isZero();
+        assertThat(Files.readAllLines(directory.resolve("builds")))
+                .allMatch(build -> build.contains("-Dlockstep.version=7 -Dlockstep.repository=/m2"))
+                .satisfiesExactly(
+                        build -> assertThat(build).startsWith("parent").contains("baseline save"),
+                        build -> assertThat(build).startsWith("merge").contains("baseline compare"));
+        JsonNode suite =
+                LockstepMapper.yaml().readTree(Files.readString(directory.resolve("project/pull-request-suite.yaml")));
+        assertThat(suite.at("/cases/0/scenario/nodes").asInt()).isEqualTo(5);
     }
 
     @Test
