@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Tracks what no benchmark report contains: the size of the cluster, its leader and the sizes of stored values. */
 final class ClusterState {
 
-    /** Matches a row of {@code etcdctl endpoint status}: the address, whether it is the leader, and whether a learner. */
+    /** Matches a row of {@code etcdctl endpoint status}: the address, the minor version, whether it is the leader, and whether a learner. */
     private static final Pattern STATUS = Pattern.compile(
-            "^(?:\\| )?(\\S+:\\d+) ?[,|] \\p{XDigit}+ ?[,|] \\d+\\.\\d.*?[,|] (true|false) ?[,|] (true)?");
+            "^(?:\\| )?(\\S+:\\d+) ?[,|] \\p{XDigit}+ ?[,|] \\d+\\.(\\d{1,3}).*?[,|] (true|false) ?[,|] (true)?");
 
     private static final String YCSB_ENDPOINTS = "etcd.endpoints";
     private static final int ASSUMED_VALUE_BYTES = 256;
@@ -29,6 +29,9 @@ final class ClusterState {
     private final Map<String, Target> roles = new LinkedHashMap<>();
     private final Map<String, Integer> valueBytes = new LinkedHashMap<>();
     private boolean hasAllRoles;
+
+    /** Whether each connection uses all endpoints, as from etcd 3.7. No report has a version, so the cluster's decides. */
+    private boolean sharesEndpoints;
 
     ClusterState(List<Command> commands, @Nullable Integer defaultMembers, MeasurementCollector collector) {
         this.defaultMembers = defaultMembers;
@@ -53,8 +56,9 @@ final class ClusterState {
         }
         for (Line line : command.output()) {
             Matcher row = STATUS.matcher(line.text());
-            if (row.find() && row.group(3) == null) {
-                roles.put(address(row.group(1)), row.group(2).equals("true") ? Target.LEADER : Target.FOLLOWER);
+            if (row.find() && row.group(4) == null) {
+                roles.put(address(row.group(1)), row.group(3).equals("true") ? Target.LEADER : Target.FOLLOWER);
+                sharesEndpoints = Integer.parseInt(row.group(2)) >= 7;
             }
             hasAllRoles &= !line.text().startsWith("Failed to get the status");
         }
@@ -90,7 +94,7 @@ final class ClusterState {
         return listed;
     }
 
-    /** Returns the target of clients whose connections are assigned to the endpoints round-robin. */
+    /** Returns the members that receive the requests of a command. */
     Target target(Command command, int connections) {
         String annotated = command.annotations().get("target");
         if (annotated != null) {
@@ -101,11 +105,15 @@ final class ClusterState {
                             () -> command.line().invalid("target=" + annotated + " must be leader, follower or all"));
         }
         int members = members(command);
-        if (members == 1 || command.isSet("--target-leader")) {
+        List<String> endpoints = endpoints(command);
+        if (members == 1 || command.isSet("--target-leader") || endpoints.equals(List.of(BenchmarkCommands.LEADER))) {
             return Target.LEADER;
         }
-        List<String> endpoints = endpoints(command);
-        int used = Math.min(connections, endpoints.size());
+        int used = sharesEndpoints ? endpoints.size() : Math.min(connections, endpoints.size());
+        if (connections < endpoints.size()) {
+            String tool = sharesEndpoints ? "3.7 or later, with all endpoints" : "3.6 or earlier, with one endpoint";
+            assume(command, "the benchmark of etcd " + tool + " per connection", "target=leader|follower|all");
+        }
         boolean isUnlisted = command.tool() == Tool.YCSB && !command.isSet(YCSB_ENDPOINTS);
         Target role = isUnlisted ? null : roles.get(endpoints.get(0));
         if (used >= members) {

@@ -15,6 +15,7 @@ record EtcdReport(Command command, List<Line> lines, ClusterState cluster, Measu
     static final Pattern PERF = Pattern.compile("(PASS: Throughput is|FAIL: Throughput too low:) (\\S+) writes/s");
 
     private static final Pattern AVERAGE = Pattern.compile("Average: ?(\\S*\\d) ?(\\p{L}+)\\.?");
+    private static final Pattern SLOWEST = Pattern.compile("Slowest request took (?:too long: )?(\\S+)s");
     private static final Pattern ERRORS = Pattern.compile("^\\[(\\d+)] ");
     private static final Pattern CONSISTENCY = Pattern.compile("^bench with (l|s)\\w+ range");
     /** Matches the flags that are read, and those that hardly affect the cost of a request. */
@@ -28,6 +29,9 @@ record EtcdReport(Command command, List<Line> lines, ClusterState cluster, Measu
     private static final int PERF_VALUE_BYTES = 1_024;
 
     private static final int MAX_SMALL_KEY_BYTES = 64;
+
+    /** A load of {@code check perf}, whose rate limit is in writes per second. */
+    private record PerfLoad(int clients, int rateLimit) {}
 
     void readBenchmark() {
         List<String> operands = command.operands();
@@ -60,36 +64,47 @@ record EtcdReport(Command command, List<Line> lines, ClusterState cluster, Measu
             collector.warn(source(), "not used, because requests failed");
             return;
         }
-        String load = command.value("--load", "s");
-        int clients = switch (load) {
-            case "s", "small" -> 50;
-            case "m", "medium" -> 200;
-            case "l", "large" -> 500;
-            case "xl", "xLarge" -> 1_000;
-            default -> throw command.line().invalid("--load=" + load + " must be s, m, l or xl");
+        String name = command.value("--load", "s");
+        PerfLoad load = switch (name) {
+            case "s", "small" -> new PerfLoad(50, 150);
+            case "m", "medium" -> new PerfLoad(200, 1_000);
+            case "l", "large" -> new PerfLoad(500, 8_000);
+            case "xl", "xLarge" -> new PerfLoad(1_000, 15_000);
+            default -> throw command.line().invalid("--load=" + name + " must be s, m, l or xl");
         };
         for (Line line : lines) {
             Matcher result = PERF.matcher(line.text());
             if (result.find()) {
-                boolean isPass = result.group(1).startsWith("PASS");
-                collector.warn(
-                        source(),
-                        isPass
-                                ? "check perf reached its rate limit, so the throughput is only a lower bound"
-                                : "check perf reports no mean latency; assumed that the cluster was the limit, not the client");
+                double throughput = line.number("Throughput", result.group(2));
                 collector.add(new BenchmarkPoint(
                         cluster.members(command),
                         Operation.WRITE,
-                        cluster.target(command, clients),
-                        clients,
+                        cluster.target(command, load.clients()),
+                        load.clients(),
                         PERF_VALUE_BYTES,
-                        line.number("Throughput", result.group(2)),
+                        throughput,
                         null,
-                        isPass,
+                        collector.checkRateLimit(source(), throughput, load.rateLimit())
+                                || checkIdleClients(throughput, load),
                         command.isHeldOut(),
                         source()));
             }
         }
+    }
+
+    /** Returns whether the clients were mostly idle, even if every request took as long as the slowest. Warns either way. */
+    private boolean checkIdleClients(double throughput, PerfLoad load) {
+        double busySeconds = MeasurementCollector.CLIENT_LIMITED * load.clients() / throughput;
+        boolean wereIdle = lines.stream().anyMatch(line -> {
+            Matcher slowest = SLOWEST.matcher(line.text());
+            return slowest.find() && line.number("Slowest request", slowest.group(1)) < busySeconds;
+        });
+        collector.warn(
+                source(),
+                wereIdle
+                        ? "even the slowest request was too short to keep the clients busy, so the throughput is only a lower bound"
+                        : "check perf reports no mean latency; assumed that the cluster was the limit, not the client");
+        return wereIdle;
     }
 
     private boolean isSingleKey(List<String> operands) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class MeasurementCollector {
 
     // Limits on the requests in flight per client. Rounding and short runs give 0.7 to 1.15 in published results.
-    private static final double CLIENT_LIMITED = 0.5;
+    static final double CLIENT_LIMITED = 0.5;
     private static final double DOUBTFUL = 1.3;
     private static final double IMPOSSIBLE = 2;
 

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TranscriptTest {
@@ -95,7 +96,7 @@ final class TranscriptTest {
         for (String line : BenchmarkCommands.text().lines().toList()) {
             String output = line.startsWith("benchmark")
                     ? report(line.contains("--clients") ? 1000 : 1)
-                    : line.contains("status") ? STATUS : "";
+                    : line.endsWith("status --cluster") ? STATUS : "";
             typed.append("$ ").append(line).append('\n').append(output);
             block.append(output);
         }
@@ -119,7 +120,37 @@ final class TranscriptTest {
                 + "benchmark put --endpoints=a:2379,b:2379,c:2379 --clients=9 --conns=3" + report(9));
 
         assertThat(shapes(read)).containsExactly("3 WRITE LEADER 1 8", "3 WRITE FOLLOWER 9 8", "3 WRITE ALL 9 8");
-        assertThat(read.warnings()).isEmpty();
+        assertThat(read.warnings()).singleElement().asString().contains("3.6 or earlier");
+    }
+
+    @Test
+    void fromVersion37OneConnectionUsesAllEndpoints() {
+        Measurements read = parse(STATUS.replace("3.5.9", "3.7.0")
+                + "benchmark put --endpoints=b:2379" + report(1)
+                + "benchmark put --endpoints=a:2379,b:2379,c:2379 --clients=9" + report(9));
+
+        assertThat(shapes(read)).containsExactly("3 WRITE LEADER 1 8", "3 WRITE ALL 9 8");
+        assertThat(read.warnings()).singleElement().asString().contains("3.7 or later");
+        assertThat(BenchmarkCommands.text()).doesNotContain("--target-leader");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s, 76, 0.9, true", "s, 75, 0.9, false", "m, 501, 0.9, true", "m, 500, 0.9, false",
+        "l, 4001, 0.9, true", "l, 4000, 0.9, false", "xl, 7501, 0.9, true", "xl, 7500, 0.9, false",
+        "xl, 5000, 0.099, true", "xl, 5000, 0.101, false", "s, 30, 0.6, true"
+    })
+    void aFailedCheckPerfIsALowerBoundNearItsRateLimitOrWithIdleClients(
+            String load, int throughput, double slowest, boolean isLowerBound) {
+        Measurements read = parse("etcdctl check perf --load=" + load + "\nFAIL: Throughput too low: " + throughput
+                + " writes/s\n" + (slowest > 0.5 ? "Slowest request took too long: " : "PASS: Slowest request took ")
+                + slowest + "000s\n");
+
+        assertThat(read.points()).extracting(BenchmarkPoint::isLowerBound).containsExactly(isLowerBound);
+        assertThat(read.warnings())
+                .last()
+                .asString()
+                .contains(isLowerBound ? "lower bound" : "the cluster was the limit");
     }
 
     @Test
@@ -138,11 +169,11 @@ final class TranscriptTest {
                 $ etcdctl check perf
                 PASS: Throughput is 150 writes/s
                 $ ETCDCTL_API=3 etcdctl check perf --load="l" --endpoints=a,b,c
-                FAIL: Throughput too low: 4100 writes/s
+                FAIL: Throughput too low: 3900 writes/s
                 """);
 
         assertThat(read.points()).extracting(BenchmarkPoint::isLowerBound).containsExactly(true, false, true, false);
-        assertThat(read.points()).extracting(BenchmarkPoint::throughput).endsWith(150.0, 4100.0);
+        assertThat(read.points()).extracting(BenchmarkPoint::throughput).endsWith(150.0, 3900.0);
         assertThat(shapes(read)).endsWith("3 WRITE LEADER 50 1024", "3 WRITE ALL 500 1024");
     }
 
