@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.calibration.fit.Benchmark;
 import dev.lockstep.calibration.fit.FitResult;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
@@ -28,7 +29,11 @@ public final class FitReport {
                 parameters(result),
                 points("fitted", result.fitted(), "if left out", point -> factor(point.leaveOneOutError()))));
         if (!result.heldOut().isEmpty()) {
-            parts.add(points("held out", result.heldOut(), "range of fits", point -> range(point.simulated(), 1)));
+            parts.add(points(
+                    "held out",
+                    result.heldOut(),
+                    "range of fits",
+                    point -> range(result, point.benchmark(), point.simulated())));
         }
         if (!result.unmeasured().isEmpty()) {
             TextTable table = new TextTable()
@@ -39,7 +44,7 @@ public final class FitReport {
                     .forEach(open -> table.row(
                             open.benchmark().description(),
                             number(open.simulated().best()),
-                            range(open.simulated(), 1)));
+                            range(result, open.benchmark(), open.simulated())));
             parts.add(table.toString());
         }
         parts.add(String.join("\n", conclusions(result)));
@@ -92,12 +97,15 @@ public final class FitReport {
         }
         List<FitResult.Point> heldOut = withoutLowerBounds(result.heldOut());
         if (!heldOut.isEmpty()) {
-            long inside = heldOut.stream()
+            List<FitResult.Point> ranged = heldOut.stream()
+                    .filter(point -> result.covers(point.benchmark()))
+                    .toList();
+            long inside = ranged.stream()
                     .filter(point -> point.simulated().min() <= point.measured()
                             && point.measured() <= point.simulated().max())
                     .count();
-            lines.add("held out     " + errors(heldOut, FitResult.Point::error) + "; " + inside + " of "
-                    + heldOut.size() + " in the range of fits"
+            lines.add("held out     " + errors(heldOut, FitResult.Point::error)
+                    + (ranged.isEmpty() ? "" : "; " + inside + " of " + ranged.size() + " in the range of fits")
                     + (heldOut.size() < result.heldOut().size() ? "; lower bounds are not counted" : ""));
         }
         lines.add("ranges       span "
@@ -134,6 +142,10 @@ public final class FitReport {
 
     private static String measured(FitResult.Point point) {
         return (point.isLowerBound() ? ReportNumbers.ABOVE : "") + number(point.measured());
+    }
+
+    private static String range(FitResult result, Benchmark benchmark, FitResult.Range range) {
+        return result.covers(benchmark) ? range(range, 1) : "size not fitted";
     }
 
     private static String range(FitResult.Range range, double unit) {

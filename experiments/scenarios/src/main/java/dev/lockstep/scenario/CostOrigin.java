@@ -160,6 +160,8 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
         if (!others.isEmpty()) {
             notes.add("the costs were fitted for " + fittedFor + ", and may not apply to " + others);
         }
+        fit.sizeCaveat(scenario)
+                .ifPresent(caveat -> notes.add(caveat + ", so the cost of this workload's values is a guess"));
         Integer revision = fit.runtimeRevision();
         if (revision != null && revision != scenario.effectiveRevision()) {
             notes.add("the costs were fitted in runtime revision " + revision + ", and may not apply to revision "

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param worstLeaveOneOutError the largest such factor; null if it is unknown
  * @param nextMeasurement the measurement that would narrow the range most, as a noun phrase; null if there is none
  * @param warnings the reasons to doubt the model, which become notes of each scenario that uses it; null if there are none
+ * @param measuredSizes the value sizes for which the fits give a range; null if they are unknown
  */
 @Internal
 public record FittedCosts(
@@ -41,7 +42,8 @@ public record FittedCosts(
         @Nullable Double leaveOneOutError,
         @Nullable Double worstLeaveOneOutError,
         @Nullable String nextMeasurement,
-        @Nullable List<String> warnings) {
+        @Nullable List<String> warnings,
+        @Nullable MeasuredSizes measuredSizes) {
 
     /** The label of the best fit in results. */
     public static final String BEST = "best";
@@ -82,6 +84,13 @@ public record FittedCosts(
     /** Returns the warnings of a scenario's fit, and how these protocols, with its models, depart from what was fitted. */
     public static List<String> notesFor(Scenario scenario, List<String> protocols) {
         return CostOrigin.of(scenario.unset()).notes(scenario, protocols);
+    }
+
+    /** Returns the reason why the fit does not apply to the value sizes of a scenario, if there is one. */
+    public Optional<String> sizeCaveat(Scenario scenario) {
+        return Optional.ofNullable(measuredSizes)
+                .filter(sizes -> !sizes.covers(scenario.workload()))
+                .map(MeasuredSizes::caveat);
     }
 
     /** Describes the leave-one-out error. */

@@ -54,7 +54,8 @@ public final class KeyOwnership {
         return (load instanceof Phases several ? several.phases() : List.of(load)).stream();
     }
 
-    private static Stream<OperationMix> mixes(Workload workload) {
+    /** Returns the operations of each open or closed loop. */
+    public static Stream<OperationMix> mixes(Workload workload) {
         return phases(workload).flatMap(phase -> {
             if (phase instanceof OpenLoop open) {
                 return Stream.of(open.operations());

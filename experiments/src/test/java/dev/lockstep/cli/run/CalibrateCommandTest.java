@@ -68,6 +68,20 @@ class CalibrateCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("full")
+    void onlyMeasuredValueSizesHaveARange() throws IOException {
+        Path heldOut = Files.writeString(
+                directory.resolve("held-out.csv"),
+                "use," + HEADER + "held-out,3,write,leader,40,1000,100\nheld-out,3,write,leader,40,256,290");
+
+        assertThat(calibrate("etcd-3.5", "--measurements=" + table(POINTS), "--measurements=" + heldOut).out)
+                .containsPattern("40 writers of 1,000 B.* size not fitted")
+                .containsPattern("40 writers of 256 B.* \\d+ to \\d+")
+                .contains("of 1 in the range of fits");
+    }
+
+    @Test
     void optionsOfTheOtherKindOfCalibrationAreRejected() throws IOException {
         assertThat(calibrate("raft", "--members=3").err).contains("only with --measurements");
         assertThat(calibrate("raft", "--stage=1s", "--measurements=" + table(POINTS)).err)

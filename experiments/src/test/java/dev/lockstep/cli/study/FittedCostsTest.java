@@ -18,6 +18,7 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.FittedCosts;
+import dev.lockstep.scenario.MeasuredSizes;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.syntax.FormatHeader;
@@ -85,7 +86,8 @@ class FittedCostsTest {
                 1.3,
                 2.5,
                 "many writers",
-                null);
+                null,
+                new MeasuredSizes(0, 1_000));
         costs = Files.writeString(
                         directory.resolve("fit.yaml"),
                         LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(fit, "1")))
@@ -394,6 +396,14 @@ class FittedCostsTest {
                         directory.resolve("out")))
                 .contains("A CHECK FAILED", "none: a check failed")
                 .doesNotContain("all checks held");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sweep, 2kB", "saturate, '{exponential: {mean: 2kB}}'"})
+    void aValueSizeThatWasNotMeasuredHasNoRange(String command, String size) {
+        assertThat(run(0, command, file, "--seeds=1", "--set=workload.openLoop.operations.valueSize=" + size))
+                .contains("none: the benchmarks cover only a value size of 0 to 1000 B", "is a guess")
+                .doesNotContain("ranges from");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.lockstep.sweep;
 
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.FittedCosts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -10,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A metric of one cell under each of the equally good fits. There is no range unless all of them have a value, because it would
- * be too narrow.
+ * A metric of one cell under each of the equally good fits. There is no range unless all of them have a value and the value
+ * size was measured, because it would be too narrow.
  *
  * @param values by the label of the fit, the best one first
  */
@@ -39,6 +40,10 @@ public record FitRange(Cell cell, String metric, Map<String, Value> values) {
 
     /** Returns why there is no range; empty if there is one. */
     public Optional<String> whyAbsent() {
+        return missingValue().or(() -> FittedCosts.of(cell.scenario()).flatMap(fit -> fit.sizeCaveat(cell.scenario())));
+    }
+
+    private Optional<String> missingValue() {
         return values.entrySet().stream()
                 .filter(fit -> fit.getValue().estimate() == null)
                 .map(fit -> fit.getValue().whyAbsent() + " with the fit '" + fit.getKey() + "'")
@@ -51,7 +56,7 @@ public record FitRange(Cell cell, String metric, Map<String, Value> values) {
      * @throws NoSuchElementException if a fit has none
      */
     public Map<String, Estimate> estimates() {
-        whyAbsent().ifPresent(reason -> {
+        missingValue().ifPresent(reason -> {
             throw new NoSuchElementException(metric + " has no range in " + cell.text() + ": " + reason);
         });
         Map<String, Estimate> estimates = new LinkedHashMap<>();

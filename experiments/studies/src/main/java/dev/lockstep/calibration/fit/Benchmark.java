@@ -16,7 +16,7 @@ public record Benchmark(
     private static final int MANY_CLIENTS = 1_000;
 
     /** From this size, bytes typically cost more than the request. */
-    private static final int MIN_LARGE_BYTES = 8_000;
+    static final int MIN_LARGE_BYTES = 8_000;
 
     /** Fewer clients mostly wait for the network and the disk. */
     static final int MIN_CONCURRENT_CLIENTS = 8;

@@ -277,7 +277,8 @@ public final class CostFitter {
                 Rounded.number(StatUtils.percentile(errors, 50)),
                 Rounded.number(StatUtils.max(errors)),
                 nextMeasurement(unmeasured),
-                storedWarnings(fitted, doubts));
+                storedWarnings(fitted, doubts),
+                input.sizes);
     }
 
     private static List<String> storedWarnings(List<Point> fitted, List<String> doubts) {

@@ -10,9 +10,11 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.scenario.FittedCosts;
+import dev.lockstep.scenario.MeasuredSizes;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,6 +34,7 @@ final class FitInput {
     /** The results of ping and fio. They omit the system's own overhead, so they are lower bounds. */
     final Parameters floors;
 
+    final MeasuredSizes sizes;
     final List<String> warnings;
 
     FitInput(Scenario base, BenchmarkScenarios scenarios, Measurements measurements) {
@@ -50,7 +53,11 @@ final class FitInput {
             default -> 0;
         });
         requireEnough(roundTrip > 0 && fsync > 0 ? MIN_POINTS - 1 : MIN_POINTS);
+        sizes = measuredSizes();
         for (BenchmarkPoint point : heldOut) {
+            if (!sizes.contains(point.valueBytes())) {
+                warnings.add(point.source() + ": this prediction is a guess, because " + sizes.caveat());
+            }
             if (fitted.stream()
                     .anyMatch(other ->
                             !other.isLowerBound() && Benchmark.of(other).equals(Benchmark.of(point)))) {
@@ -63,6 +70,16 @@ final class FitInput {
             warnings.add("the clients of " + base.protocol()
                     + " choose their member, so the targets leader and all are simulated alike");
         }
+    }
+
+    /** Spans the written sizes. Small and large values together separate bytes from requests, and so cover smaller ones. */
+    private MeasuredSizes measuredSizes() {
+        IntSummaryStatistics written = fitted.stream()
+                .filter(point -> !point.isLowerBound() && Benchmark.of(point).writes())
+                .mapToInt(BenchmarkPoint::valueBytes)
+                .summaryStatistics();
+        boolean hasBoth = written.getMin() < Benchmark.MIN_LARGE_BYTES && written.getMax() >= Benchmark.MIN_LARGE_BYTES;
+        return new MeasuredSizes(hasBoth ? 0 : written.getMin(), written.getMax());
     }
 
     private static void requireSimulable(BenchmarkPoint point, Scenario base, BenchmarkScenarios scenarios) {

@@ -64,6 +64,11 @@ public record FitResult(
     /** The predicted throughput of a benchmark. */
     public record Unmeasured(Benchmark benchmark, Range simulated) {}
 
+    /** Returns whether the fitted points cover the value size of a benchmark. If not, its range may be far too narrow. */
+    public boolean covers(Benchmark benchmark) {
+        return model.measuredSizes() == null || model.measuredSizes().contains(benchmark.valueBytes());
+    }
+
     /** Writes the cost file. */
     public void write(Path file) {
         AtomicFiles.write(

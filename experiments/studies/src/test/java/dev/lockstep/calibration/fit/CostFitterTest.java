@@ -8,6 +8,7 @@ import dev.lockstep.calibration.input.BenchmarkPoint;
 import dev.lockstep.calibration.input.BenchmarkPoint.Operation;
 import dev.lockstep.calibration.input.BenchmarkPoint.Target;
 import dev.lockstep.calibration.input.Measurements;
+import dev.lockstep.scenario.MeasuredSizes;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -87,6 +88,19 @@ class CostFitterTest {
     void aHeldOutRepeatOfAFittedBenchmarkIsFlagged() {
         assertThat(input(ETCD, table(LONE + BUSY + BUSY.replace("fit", "held-out"))).warnings)
                 .anyMatch(warning -> warning.startsWith("t.csv:5: this held-out point repeats"));
+    }
+
+    @Test
+    void onlyFittedWritesExtendTheMeasuredSizes() {
+        FitInput oneSize = input(
+                ETCD, table(LONE + BUSY + "held-out,3,write,leader,50,1000,170\nfit,3,linearizable,leader,1,8,50"));
+
+        assertThat(oneSize.sizes).isEqualTo(new MeasuredSizes(256, 256));
+        assertThat(oneSize.warnings).anyMatch(warning -> warning.matches("t.csv:5: .* value size of 256 B"));
+        assertThat(input(ETCD, table(LONE + BUSY + "fit,3,write,leader,1,1000,24")).sizes)
+                .isEqualTo(new MeasuredSizes(256, 1_000));
+        assertThat(input(ETCD, table(LONE + BUSY + "fit,3,write,leader,1,100000,9")).sizes)
+                .isEqualTo(new MeasuredSizes(0, 100_000));
     }
 
     @Test
