@@ -52,7 +52,8 @@ jobs:
           if [ -f suite.yaml ]; then
             cp suite.yaml pull-request-suite.yaml
           else
-            printf '%s\n' 'cases:' '- name: scenario' '  category: project' '  scenario:' >pull-request-suite.yaml
+            printf '%s\n' 'cases:' '- name: scenario' '  category: project' \
+              '  target: []' '  acceptable: []' '  critical: []' '  scenario:' >pull-request-suite.yaml
             sed '/^---/d; s/^/    /' scenario.yaml >>pull-request-suite.yaml
           fi
 

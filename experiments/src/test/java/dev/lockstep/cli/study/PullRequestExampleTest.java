@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.data.LockstepMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +80,9 @@ class PullRequestExampleTest {
                 .satisfiesExactly(
                         build -> assertThat(build).startsWith("parent").contains("baseline save"),
                         build -> assertThat(build).startsWith("merge").contains("baseline compare"));
-        JsonNode suite =
-                LockstepMapper.yaml().readTree(Files.readString(directory.resolve("project/pull-request-suite.yaml")));
-        assertThat(suite.at("/cases/0/scenario/nodes").asInt()).isEqualTo(5);
+        BenchSuite suite = BenchSuite.read(
+                directory.resolve("project/pull-request-suite.yaml").toString());
+        assertThat(suite.cases().get(0).scenario().path("nodes").asInt()).isEqualTo(5);
     }
 
     @Test
