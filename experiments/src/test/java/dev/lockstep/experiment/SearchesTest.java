@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.report.Outcome;
 import dev.lockstep.report.Summary;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
@@ -100,6 +101,7 @@ class SearchesTest {
         assertThat(result.toString())
                 .contains("a check failed only with rejected settings")
                 .containsPattern("\nA CHECK FAILED in \\d+ of \\d+ runs$");
+        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.FAILED);
         assertThat(result.settings()).isEmpty();
         assertThat(result.after()).isEqualTo(result.before());
         result.report(directory.resolve("tune.html"));
@@ -113,7 +115,23 @@ class SearchesTest {
         DiagnosisResult result = ECHO.vary("options.breakAfter", 60).diagnose();
 
         assertFailsWithCapsule(result);
+        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.FAILED);
         assertThat(result.evidence()).isNotEmpty();
+    }
+
+    @Test
+    void aSettingThatOnlyPreventsProgressDoesNotFailTheSearch() {
+        TuningResult result = Experiment.of(Scenario.fromYaml("""
+            {protocol: raft, nodes: 3, duration: 15s, network: {topology: {mesh: {delay: 1ms}}}, checks: {watchdog: 10s},
+             options: {electionTimeoutMin: 40ms, electionTimeoutMax: 50ms, heartbeatInterval: 20ms}, workload: {openLoop: {rate: 5}}}
+            """))
+                .seeds(1, 2)
+                .tuning()
+                .over("network.topology.mesh.delay", List.of("1ms", "100ms"))
+                .maximize(THROUGHPUT);
+
+        assertThat(result.toString()).contains("progress failed");
+        assertThat(result.outcome().status()).isEqualTo(Outcome.Status.UNDECIDED);
     }
 
     @Test

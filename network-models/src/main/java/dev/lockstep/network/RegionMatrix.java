@@ -6,6 +6,7 @@ import dev.lockstep.data.NamedText;
 import dev.lockstep.data.ParsedTexts;
 import dev.lockstep.data.Table;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.TimeUnits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
@@ -106,6 +108,29 @@ public final class RegionMatrix {
     /** Returns the measured 90th percentile of the round-trip time. Throws in the same cases as {@link #oneWay}. */
     public Duration p90RoundTrip(String from, String to) {
         return roundTrip(from, to).p90();
+    }
+
+    /** Returns a measurements file with the round trips within and between some regions, multiplied by a factor. */
+    String scaledCsv(List<String> spellings, double factor) {
+        List<String> used = spellings.stream()
+                .map(spelling -> nameOf("region", spelling))
+                .distinct()
+                .toList();
+        StringBuilder csv = new StringBuilder(COLUMNS);
+        for (String from : used) {
+            for (String to : used) {
+                if (from.equals(to) || isMeasured(from, to)) {
+                    csv.append(String.format(
+                            Locale.ROOT,
+                            "\n\"%s\",\"%s\",%.6f,%.6f",
+                            from.replace("\"", "\"\""),
+                            to.replace("\"", "\"\""),
+                            factor * medianRoundTrip(from, to).toNanos() / TimeUnits.NANOS_PER_MILLI,
+                            factor * p90RoundTrip(from, to).toNanos() / TimeUnits.NANOS_PER_MILLI));
+                }
+            }
+        }
+        return csv.toString();
     }
 
     /** Returns the index of a region in {@link #regions()}. */

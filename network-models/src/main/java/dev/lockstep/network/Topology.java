@@ -183,6 +183,19 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
             return csv == null ? RegionMatrix.aws() : RegionMatrix.parse(SOURCE, csv);
         }
 
+        /** Returns a value for {@code csv} in which the round trips of the named regions are multiplied by a factor. */
+        @Internal
+        public String scaledCsv(double factor) {
+            return matrix().scaledCsv(spellings(), factor);
+        }
+
+        private List<String> spellings() {
+            List<String> spellings = new ArrayList<>(names);
+            spellings.addAll(placement.values());
+            spellings.addAll(clients == null ? List.of() : clients);
+            return spellings;
+        }
+
         /**
          * Returns one place for each region that has a replica. The distance between places is the mean one-way delay.
          */
@@ -212,10 +225,7 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
 
         @Override
         public List<String> notes(Cluster cluster) {
-            List<String> spellings = new ArrayList<>(names);
-            spellings.addAll(placement.values());
-            spellings.addAll(clients == null ? List.of() : clients);
-            List<String> notes = new ArrayList<>(matrix().notes(spellings));
+            List<String> notes = new ArrayList<>(matrix().notes(spellings()));
             if (csv != null) {
                 notes.addAll(UnmeasuredPairs.of(this, cluster).notes());
             }

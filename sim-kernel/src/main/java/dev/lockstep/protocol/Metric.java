@@ -79,6 +79,7 @@ public final class Metric {
     private final Aggregation aggregation;
     private final int revision;
     private final boolean isHeadline;
+    private final boolean isReach;
 
     private Metric(
             String name,
@@ -89,8 +90,10 @@ public final class Metric {
             String absence,
             Aggregation aggregation,
             int revision,
-            boolean isHeadline) {
+            boolean isHeadline,
+            boolean isReach) {
         this.isHeadline = isHeadline;
+        this.isReach = isReach;
         this.name = name;
         this.aliases = aliases;
         this.unit = Objects.requireNonNull(unit, "unit");
@@ -115,7 +118,7 @@ public final class Metric {
         }
         boolean isAdditive = unit == Unit.COUNT || unit == Unit.BYTES || unit == Unit.PER_SECOND;
         Aggregation aggregation = isAdditive ? Aggregation.SUM : Aggregation.MEAN;
-        return new Metric(name, List.of(), unit, Direction.UNKNOWN, definition, "", aggregation, 0, false);
+        return new Metric(name, List.of(), unit, Direction.UNKNOWN, definition, "", aggregation, 0, false, false);
     }
 
     /** Creates a metric with the unit {@link Unit#COUNT}; see {@link #of}. */
@@ -159,7 +162,7 @@ public final class Metric {
     }
 
     private Metric with(Direction better) {
-        return new Metric(name, aliases, unit, better, definition, absence, aggregation, revision, isHeadline);
+        return new Metric(name, aliases, unit, better, definition, absence, aggregation, revision, isHeadline, isReach);
     }
 
     /**
@@ -175,17 +178,27 @@ public final class Metric {
             }
         }
         return new Metric(
-                name, List.of(others), unit, direction, definition, absence, aggregation, revision, isHeadline);
+                name,
+                List.of(others),
+                unit,
+                direction,
+                definition,
+                absence,
+                aggregation,
+                revision,
+                isHeadline,
+                isReach);
     }
 
     /** Returns a copy that documents when a run has no value, for example {@code "no operation succeeded"}. */
     public Metric absentWhen(String condition) {
-        return new Metric(name, aliases, unit, direction, definition, condition, aggregation, revision, isHeadline);
+        return new Metric(
+                name, aliases, unit, direction, definition, condition, aggregation, revision, isHeadline, isReach);
     }
 
     /** Returns a copy that uses the given aggregation when a scenario has several groups. */
     public Metric acrossGroups(Aggregation combined) {
-        return new Metric(name, aliases, unit, direction, definition, absence, combined, revision, isHeadline);
+        return new Metric(name, aliases, unit, direction, definition, absence, combined, revision, isHeadline, isReach);
     }
 
     /**
@@ -198,7 +211,8 @@ public final class Metric {
         if (number < 0) {
             throw new IllegalArgumentException("revision=" + number + " must be 0 or more");
         }
-        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, number, isHeadline);
+        return new Metric(
+                name, aliases, unit, direction, definition, absence, aggregation, number, isHeadline, isReach);
     }
 
     /**
@@ -206,12 +220,26 @@ public final class Metric {
      * and baselines gate on them.
      */
     public Metric asHeadline() {
-        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, revision, true);
+        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, revision, true, isReach);
     }
 
     /** Returns whether the metric was marked by {@link #asHeadline}. */
     public boolean isHeadline() {
         return isHeadline;
+    }
+
+    /**
+     * Returns a copy that measures how much of its work the protocol completes, such as the fraction of nodes that a message reaches.
+     * Tuning and diagnosis reject a change that worsens it, and sweeps and comparisons show it in addition to the selected metrics.
+     * A lower value is worse, unless the metric is marked by {@link #lowerIsBetter}.
+     */
+    public Metric asReach() {
+        return new Metric(name, aliases, unit, direction, definition, absence, aggregation, revision, isHeadline, true);
+    }
+
+    /** Returns whether the metric was marked by {@link #asReach}. */
+    public boolean isReach() {
+        return isReach;
     }
 
     /** Returns the name used in results and stored files. */
@@ -258,7 +286,7 @@ public final class Metric {
     }
 
     private List<Object> components() {
-        return List.of(name, aliases, unit, direction, definition, absence, aggregation, revision, isHeadline);
+        return List.of(name, aliases, unit, direction, definition, absence, aggregation, revision, isHeadline, isReach);
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class DiagnosisResult extends StudyResult<DiagnosisResult> {
     static DiagnosisResult run(Setup setup, @Nullable Metric metric, boolean isMaximized) {
         setup.requireOnly("diagnose", Setup.Setting.PARALLEL);
         Scenario scenario = Searches.scenario(setup);
-        Seeds seeds = setup.seedsOrFirst(BottleneckAnalysis.DEFAULT_SEEDS);
+        Seeds seeds = setup.seedsOrFirst(BottleneckAnalysis.defaultSeeds(scenario));
         if (seeds.count() < 2) {
             throw new IllegalArgumentException("seeds=" + seeds.text() + " must be at least two seeds for diagnose");
         }

@@ -227,8 +227,8 @@ public final class Experiment {
     }
 
     /**
-     * Finds the bottleneck, as {@code lockstep diagnose} does, by default with seeds 1 to 5. The goal is higher throughput for a
-     * closed loop or an overloaded cluster, and otherwise lower p99 latency.
+     * Finds the bottleneck, as {@code lockstep diagnose} does, by default with 5 seeds, or 20 with regions. The goal is higher
+     * throughput for a closed loop or an overloaded cluster, and otherwise lower p99 latency.
      *
      * @throws IllegalArgumentException if the experiment has several cells, thresholds or only one seed
      * @throws java.util.concurrent.CancellationException if the thread is interrupted

@@ -113,8 +113,8 @@ public final class ComparisonReport {
         List<String> headlines = stored.metrics().headlines().stream()
                 .filter(measures()::contains)
                 .toList();
-        Outcome outcome =
-                outcome(stored.metrics(), requested.isEmpty() && !headlines.isEmpty() ? headlines : measures());
+        List<String> selected = requested.isEmpty() && !headlines.isEmpty() ? headlines : measures();
+        Outcome outcome = outcome(stored.metrics(), stored.metrics().withReach(selected, measures()));
         outcome.summary()
                 .setUp(String.join(" | ", comparison.arms()) + ": " + stored.pairs() + " pairs of stored runs")
                 .notes(stored.notes())

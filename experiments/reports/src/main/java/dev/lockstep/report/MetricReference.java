@@ -60,7 +60,7 @@ public final class MetricReference {
                         out,
                         "  " + names(metric) + "   unit: " + word(metric.unit()) + "; better: "
                                 + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups)
-                                + (metric.isHeadline() ? "; headline" : ""));
+                                + (metric.isHeadline() ? "; headline" : "") + (metric.isReach() ? "; reach" : ""));
                 printWrapped(
                         out,
                         "      " + metric.definition()
@@ -94,6 +94,7 @@ public final class MetricReference {
         json.put("absentWhen", metric.absence().isEmpty() ? null : metric.absence());
         json.put("groups", scope.groups(metric));
         json.put("headline", metric.isHeadline());
+        json.put("reach", metric.isReach());
         json.put("revision", metric.revision());
         return json;
     }

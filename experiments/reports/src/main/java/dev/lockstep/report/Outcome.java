@@ -97,9 +97,9 @@ public final class Outcome {
         return undecided(verdict);
     }
 
-    /** Makes failed checks leave the result undecided, because they only rule out changes that a search tried. */
-    public Outcome toleratingFailures() {
-        toleratesFailures = true;
+    /** Sets whether failed checks leave the result undecided, because they only rule out changes that a search tried. */
+    public Outcome toleratingFailures(boolean tolerates) {
+        toleratesFailures = tolerates;
         return this;
     }
 

@@ -89,7 +89,7 @@ public final class TuningReport {
 
     /** Returns the outcome of a search whose runs are not known. */
     Outcome outcome() {
-        Outcome outcome = outcome(List.of(), null, step -> "");
+        Outcome outcome = outcome(List.of(), null, true, step -> "");
         if (!tuning.failures().isEmpty()) {
             outcome.summary()
                     .verdict(Verdicts.failed(
@@ -98,14 +98,19 @@ public final class TuningReport {
         return outcome;
     }
 
-    /** Returns the outcome of a finished tuner. The rows of the log begin with the unchanged scenario and the result. */
+    /**
+     * Returns the outcome of a finished tuner. The rows of the log begin with the unchanged scenario and the result.
+     *
+     * @param isSafe whether no run violated safety, with any setting
+     */
     @Internal
-    public Outcome outcome(Tuner tuner, List<Cell> rows, RunLog log) {
+    public Outcome outcome(Tuner tuner, List<Cell> rows, RunLog log, boolean isSafe) {
         RunLogReport runs = new RunLogReport(log);
         int last = kept().stream().mapToInt(Step::number).max().orElse(0);
         Outcome outcome = outcome(
                 tuner.limitingBounds(tuning.setting()),
                 tuner.effects(),
+                isSafe,
                 step -> step == 0 || (step == last && tuning.hasFound())
                         ? runs.marks(rows.get(Math.min(step, 1)))
                         : "");
@@ -121,10 +126,11 @@ public final class TuningReport {
         return outcome;
     }
 
-    private Outcome outcome(List<String> limits, @Nullable ParameterEffects effects, IntFunction<String> marks) {
+    private Outcome outcome(
+            List<String> limits, @Nullable ParameterEffects effects, boolean isSafe, IntFunction<String> marks) {
         Outcome outcome = new Outcome("Tuning of " + tuning.plan().scenario().name(), details(effects))
-                .json(() -> toJson(effects));
-        addVerdicts(outcome);
+                .json(() -> toJson(effects, isSafe));
+        addVerdicts(outcome, isSafe);
         if (tuning.start() != null) {
             List<Step> shown = hasManySteps() ? kept() : tuning.steps();
             List<Integer> numbers = Stream.concat(Stream.of(0), shown.stream().map(Step::number))
@@ -139,14 +145,14 @@ public final class TuningReport {
         return outcome;
     }
 
-    private void addVerdicts(Outcome outcome) {
+    private void addVerdicts(Outcome outcome, boolean isSafe) {
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             outcome.interrupted(ending());
         } else if (tuning.start() == null && tuning.held()) {
             outcome.undecided("nothing was checked, because " + ending());
         }
         if (tuning.held() && !tuning.failures().isEmpty()) {
-            outcome.toleratingFailures()
+            outcome.toleratingFailures(isSafe)
                     .undecided("a check failed only with rejected settings, but the result may share the bug");
         }
         Verification heldOut = tuning.verification();
@@ -250,10 +256,10 @@ public final class TuningReport {
 
     /** Returns the report as the fields of a JSON object. */
     public Map<String, Object> toJson() {
-        return toJson(null);
+        return toJson(null, true);
     }
 
-    private Map<String, Object> toJson(@Nullable ParameterEffects effects) {
+    private Map<String, Object> toJson(@Nullable ParameterEffects effects, boolean isSafe) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("scenario", tuning.plan().scenario().name());
         json.put("goal", GoalText.of(goal));
@@ -276,7 +282,7 @@ public final class TuningReport {
         json.put("verification", tuning.verification());
         json.put("effects", effects);
         json.put("failed", tuning.failures().size());
-        json.put("held", tuning.held());
+        json.put("held", tuning.held() && isSafe);
         json.put("verdict", verdict());
         return json;
     }
@@ -365,7 +371,7 @@ public final class TuningReport {
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
                 + percent(tuning.plan().leastGain())
-                + " or more with statistical significance and no loss of availability";
+                + " or more with statistical significance and no loss of availability or reach";
         return best.map(step -> tried + "; the best of them, " + step.assignments() + ", "
                         + GoalText.gain(Objects.requireNonNull(step.gain())))
                 .orElse(tried);

@@ -13,6 +13,7 @@ import dev.lockstep.report.SweepLines;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.RunChecks;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
@@ -82,16 +83,19 @@ public final class DiagnosisTask implements StudyTask {
         diagnosis = analysis.diagnosis();
         hasOriginalFailed = runs.stream()
                 .anyMatch(run -> run.cell().index() == 0 && !run.result().held());
+        boolean hasFailed =
+                hasOriginalFailed || runs.stream().map(SweepRun::result).anyMatch(RunChecks::violatesSafety);
         runs.forEach(run -> add(run, log));
         Outcome outcome = new DiagnosisReport(diagnosis, result.cells(), log, entry::hint)
                 .outcome(SweepLines.costFacts("diagnose", result, phase, wallSeconds))
-                .fields(fields(result, runs, wallSeconds));
+                .fields(fields(result, runs, hasFailed, wallSeconds));
         if (!result.isComplete()) {
             outcome.interrupted("interrupted: "
                     + NumberFormats.countedOf(result.runs(), result.plan().runs(), "run"));
         }
         if (!hasOriginalFailed && !result.held()) {
-            outcome.toleratingFailures().undecided("a check failed only with remedies, which are therefore infeasible");
+            outcome.toleratingFailures(!hasFailed)
+                    .undecided("a check failed only with remedies, which are therefore infeasible");
         }
         return outcome.fingerprint(result.fingerprint());
     }
@@ -122,12 +126,12 @@ public final class DiagnosisTask implements StudyTask {
         }
     }
 
-    /** As long as the scenario itself passes, JSON counts the failed runs of remedies only in {@code infeasibleRuns}. */
-    private Map<String, Object> fields(SweepResult result, List<SweepRun> runs, double wallSeconds) {
+    /** Unless the diagnosis has failed, JSON counts the failed runs of remedies only in {@code infeasibleRuns}. */
+    private Map<String, Object> fields(SweepResult result, List<SweepRun> runs, boolean hasFailed, double wallSeconds) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("runs", result.runs());
         json.put("complete", result.isComplete());
-        json.put("failed", hasOriginalFailed ? result.failed() : 0);
+        json.put("failed", hasFailed ? result.failed() : 0);
         json.put(
                 "infeasibleRuns",
                 runs.stream()
@@ -136,7 +140,7 @@ public final class DiagnosisTask implements StudyTask {
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
         json.put("totalCpuSeconds", phase.totalCpuSeconds());
-        if (!hasOriginalFailed && !result.held()) {
+        if (!hasFailed && !result.held()) {
             RunLog feasible = new RunLog(List.of());
             runs.stream().filter(run -> run.result().held()).forEach(run -> add(run, feasible));
             json.put("checks", feasible.checks());

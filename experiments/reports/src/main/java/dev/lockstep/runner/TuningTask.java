@@ -8,6 +8,7 @@ import dev.lockstep.report.TuningReport;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.checks.RunChecks;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
@@ -40,6 +41,7 @@ public final class TuningTask implements StudyTask {
     private final Map<Setting, List<Tried>> runs = new LinkedHashMap<>();
     private volatile @Nullable Tuner tuner;
     private volatile boolean isStopped;
+    private volatile boolean isSafe = true;
     private @Nullable Tuning tuning;
 
     /**
@@ -74,7 +76,9 @@ public final class TuningTask implements StudyTask {
         Tuning result = search.run();
         tuning = result;
         List<Cell> rows = addRuns(result, log);
-        return new TuningReport(result, entry::hint).outcome(search, rows, log).fields(Map.of("runs", search.runs()));
+        return new TuningReport(result, entry::hint)
+                .outcome(search, rows, log, isSafe)
+                .fields(Map.of("runs", search.runs()));
     }
 
     private SweepSink sink(Setting setting, EntryPoint entry) {
@@ -93,6 +97,9 @@ public final class TuningTask implements StudyTask {
 
     private synchronized void collect(Setting setting, Tried tried, EntryPoint entry) {
         entry.recorder().completed(tried.run());
+        if (RunChecks.violatesSafety(tried.run().result())) {
+            isSafe = false;
+        }
         runs.computeIfAbsent(setting, unseen -> new ArrayList<>()).add(tried);
     }
 

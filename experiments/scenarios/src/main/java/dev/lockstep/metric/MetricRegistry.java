@@ -237,6 +237,20 @@ public final class MetricRegistry {
         return all().stream().filter(Metric::isHeadline).map(Metric::name).toList();
     }
 
+    /** Returns the {@linkplain Metric#asReach reach metrics}. */
+    @Internal
+    public List<Metric> reach() {
+        return all().stream().filter(Metric::isReach).toList();
+    }
+
+    /** Returns the names, followed by those of the reach metrics that are among {@code found}. */
+    @Internal
+    public List<String> withReach(List<String> names, Collection<String> found) {
+        return Stream.concat(names.stream(), reach().stream().map(Metric::name).filter(found::contains))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the names of all metrics. */
     public List<String> names() {
         return List.copyOf(byName.keySet());

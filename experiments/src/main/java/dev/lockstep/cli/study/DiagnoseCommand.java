@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Tries configuration changes and what-if scenarios (a CPU, NIC or disk twice as fast) with the",
             "same seeds and random numbers as the original. The default goal is higher throughput for",
             "closed-loop or overloaded workloads, and lower latency.p99 otherwise. The exit code is 1 if a",
-            "check fails in the unchanged scenario. A change that fails one is infeasible."
+            "check fails in the unchanged scenario, or any run violates safety."
         })
 public final class DiagnoseCommand extends Subcommand {
 
@@ -44,9 +44,8 @@ public final class DiagnoseCommand extends Subcommand {
     @Option(
             names = {"--seeds", "--seed"},
             paramLabel = "SEEDS",
-            defaultValue = "1.." + BottleneckAnalysis.DEFAULT_SEEDS,
-            description = "Seeds per change, at least two. Default: ${DEFAULT-VALUE}.")
-    private String seeds = "";
+            description = "Seeds per change, at least two. Default: 1..5, or 1..20 with regions.")
+    private @Nullable String seeds;
 
     @Mixin
     private final SetOption changes = new SetOption();
@@ -61,8 +60,9 @@ public final class DiagnoseCommand extends Subcommand {
     @Override
     protected int execute() {
         Scenario changed = changes.changed(scenario);
+        Seeds chosen = seeds == null ? Seeds.range(1, BottleneckAnalysis.defaultSeeds(changed)) : Seeds.parse(seeds);
         DiagnosisTask task =
-                new DiagnosisTask(changed, Seeds.parse(seeds), goal == null ? null : goal.of(changed), workers.count());
+                new DiagnosisTask(changed, chosen, goal == null ? null : goal.of(changed), workers.count());
         return ExitCode.of(CommandEntryPoint.run(task, session), session);
     }
 }

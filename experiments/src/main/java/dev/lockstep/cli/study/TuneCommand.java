@@ -44,7 +44,8 @@ import picocli.CommandLine.Parameters;
             "  lockstep tune my-raft.yaml --maximize saturation --threshold 'steady.p99<50ms'",
             "",
             "Steps are compared in runs paired by seed, and the result is validated on fresh seeds. The exit",
-            "code is 1 if no configuration meets the thresholds or a check fails in the scenario or the result."
+            "code is 1 if no configuration meets the thresholds, a check fails in the scenario or the result,",
+            "or any run violates safety."
         })
 public final class TuneCommand extends Subcommand {
 

@@ -52,6 +52,29 @@ class CompareCommandTest {
                 .endsWith("all checks held in all runs\n");
     }
 
+    @Tag("ci")
+    @Test
+    void aSavingIsShownNextToTheReachThatItCosts() throws IOException {
+        String file = Files.writeString(
+                        folder.resolve("rumor.yaml"),
+                        "{protocol: rumor, nodes: 50, options: {k: 4}, workload: {openLoop: {rate: 2, stop: 5s}}, duration: 30s}")
+                .toString();
+
+        for (Output output : List.of(
+                run("compare", file, "--arm=options.k=1", "--measure=messages", "--summary"),
+                run(
+                        "sweep",
+                        file,
+                        "--set=options.k=4,1",
+                        "--control=options.k=4",
+                        "--measure=messages",
+                        "--summary"))) {
+            assertThat(output.out)
+                    .containsPattern("messages sent +delivery ratio")
+                    .containsPattern("\\(-\\d+ %\\).*\\(-\\d+ %\\)");
+        }
+    }
+
     @Test
     void whereNothingDiffersItSaysSo() {
         assertThat(compare("--arm", "eventLimit=999999", "--seeds", "1..3").out)

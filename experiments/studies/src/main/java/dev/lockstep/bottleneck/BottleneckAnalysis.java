@@ -4,6 +4,7 @@ import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.PairedComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
@@ -11,6 +12,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.MetricSample;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepRun;
@@ -58,6 +60,7 @@ public final class BottleneckAnalysis implements SweepSink {
             HardwareRules::disk,
             HardwareRules::memory,
             SettingRules::batchSize,
+            SettingRules::batchDelay,
             SettingRules::window,
             SettingRules::timeouts,
             SettingRules::clientTimeout,
@@ -133,6 +136,12 @@ public final class BottleneckAnalysis implements SweepSink {
         return of(scenario, seeds, goal, runs);
     }
 
+    /** Returns the default number of seeds. With regions, a test of significance needs a sample of the leader's locations. */
+    @Internal
+    public static int defaultSeeds(Scenario scenario) {
+        return scenario.network().topology() instanceof Topology.Regions ? MetricSample.SEEDS_FOR_MODES : DEFAULT_SEEDS;
+    }
+
     /** Validates the arguments of {@link #observe}, and returns the execution of its runs. */
     @Internal
     public static SweepExecution prepareObservation(Scenario scenario, Seeds seeds, @Nullable Goal goal, int workers) {
@@ -197,7 +206,10 @@ public final class BottleneckAnalysis implements SweepSink {
         int index = run.cell().index();
         String arm = index == 0 ? ORIGINAL : List.copyOf(candidates.keySet()).get(index - 1);
         service.computeIfAbsent(arm, unseen -> new ArrayList<>())
-                .add(ServiceLevel.of(run.cell().scenario(), run.result()));
+                .add(ServiceLevel.of(
+                        run.cell().scenario(),
+                        run.result(),
+                        MetricRegistry.of(scenario).reach()));
         if (run.capsule() != null) {
             failures.putIfAbsent(
                     arm,

@@ -1,8 +1,6 @@
 package dev.lockstep.bottleneck;
 
-import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
@@ -11,6 +9,8 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.saturation.OfferedLoad;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,20 +54,20 @@ final class EnvironmentRules {
 
     /** Detects network delay, which no protocol option can reduce. */
     static Optional<Finding> networkDelay(ObservedRuns observed) {
-        if (!(observed.scenario().network().topology() instanceof Topology.Mesh mesh)) {
+        Topology topology = observed.scenario().network().topology();
+        Duration roundTrip = topology.longestRoundTrip(observed.scenario().cluster());
+        if (roundTrip.isZero()) {
             return Optional.empty();
         }
-        double mean = mesh.delay().nanos().mean();
-        if (mean == 0) {
-            return Optional.empty();
-        }
-        long micros = Math.round(mean / NANOS_PER_MICRO);
-        JsonNode nearer = DurationScaling.times(observed.part("network", "topology"), 0.5);
+        String nearer = topology instanceof Topology.Regions regions
+                ? "network.topology.regions.csv=" + TextNode.valueOf(regions.scaledCsv(0.5))
+                : "network.topology=" + DurationScaling.times(observed.part("network", "topology"), 0.5);
         return Optional.of(new Finding(
                 "distance",
                 false,
-                "the one-way delay is " + DurationText.formatNanos((long) (micros * NANOS_PER_MICRO)) + " on average",
-                List.of(Proposal.whatIf("half the network delay", "network.topology=" + nearer))));
+                "a typical round trip on the slowest link takes "
+                        + DurationText.format(roundTrip.truncatedTo(ChronoUnit.MICROS)),
+                List.of(Proposal.whatIf("half the network delay", nearer))));
     }
 
     /** Detects links that lose or corrupt messages and so force retransmissions. */

@@ -48,10 +48,13 @@ record ObservedRuns(Scenario scenario, List<RunResult> runs) {
                 .toList();
     }
 
-    /** Returns the protocol options that impose the given kind of limit. */
+    /** Returns the protocol options that have a value and impose the given kind of limit. */
     List<Tunable> tunables(Tunable.Limit limit) {
         return Protocols.named(scenario.protocol()).tunables().stream()
                 .filter(tunable -> tunable.limits() == limit)
+                .filter(tunable -> !ScenarioTree.of(scenario)
+                        .valueOf("options." + tunable.option())
+                        .isEmpty())
                 .toList();
     }
 

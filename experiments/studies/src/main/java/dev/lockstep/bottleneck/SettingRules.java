@@ -2,6 +2,7 @@ package dev.lockstep.bottleneck;
 
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,6 +37,23 @@ final class SettingRules {
                 TunableChanges.value(observed, tunable),
                 cuts);
         return Optional.of(new Finding("batch size", true, evidence, TunableChanges.up(observed, Limit.BATCH)));
+    }
+
+    /** Detects a batch delay that could be shorter. */
+    static Optional<Finding> batchDelay(ObservedRuns observed) {
+        List<String> delays = new ArrayList<>();
+        List<Proposal> proposals = new ArrayList<>(TunableChanges.down(observed, Limit.COLLECTING));
+        for (Tunable tunable : observed.tunables(Limit.COLLECTING)) {
+            delays.add(TunableChanges.value(observed, tunable));
+            TunableChanges.parameter(observed, tunable)
+                    .lowest()
+                    .map(Proposal::change)
+                    .ifPresent(proposals::add);
+        }
+        String evidence = "operations wait for their batch with " + String.join(", ", delays);
+        return proposals.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding("batch delay", false, evidence, proposals));
     }
 
     /** Detects batches that are delayed by the in-flight limit. */

@@ -47,7 +47,7 @@ final class TunableChanges {
         return tunable.option() + "=" + parameter(observed, tunable).start();
     }
 
-    private static Parameter parameter(ObservedRuns observed, Tunable tunable) {
+    static Parameter parameter(ObservedRuns observed, Tunable tunable) {
         return Parameter.parse(OPTIONS + tunable.option() + "=" + tunable.values(), observed.scenario());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Measured;
@@ -13,12 +14,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Compares each cell of a sweep with a control cell on selected metrics. The cells act as the arms of a paired
+ * Compares each cell of a sweep with a control cell on selected metrics and the reach. The cells act as the arms of a paired
  * comparison, with the control as the baseline. A run in which a check failed is excluded.
  */
 @Internal
 public final class ControlComparison implements SweepSink {
 
+    private final MetricRegistry registry;
     private final List<String> measures;
     private final String seeds;
     private final int control;
@@ -26,7 +28,8 @@ public final class ControlComparison implements SweepSink {
 
     /** Creates a comparison of the cells of a plan with the given control. */
     public ControlComparison(SweepPlan plan, Cell control, List<String> measures) {
-        this.measures = plan.metrics(measures).resolve(measures);
+        this.registry = plan.metrics(measures);
+        this.measures = registry.resolve(measures);
         this.seeds = plan.seeds().text();
         this.control = control.index();
         this.runs = new PairedRuns(
@@ -48,9 +51,10 @@ public final class ControlComparison implements SweepSink {
     public void completed(SweepRun run) {
         if (run.result().held()) {
             Map<String, Measured> metrics = Measured.allOf(run);
+            List<String> compared = registry.withReach(measures, metrics.keySet());
             // Throughput is retained because it shows whether a cell had operations.
             metrics.keySet()
-                    .removeIf(name -> !measures.contains(name) && !name.equals(RunFigures.OPERATIONS_PER_SECOND));
+                    .removeIf(name -> !compared.contains(name) && !name.equals(RunFigures.OPERATIONS_PER_SECOND));
             int cell = run.cell().index();
             int arm = cell == control ? 0 : cell < control ? cell + 1 : cell;
             runs.add(Map.of(), arm, run.result().seed(), metrics);
@@ -59,6 +63,6 @@ public final class ControlComparison implements SweepSink {
 
     /** Returns the differences between each cell and the control. */
     public ArmComparison compare() {
-        return runs.compare(measures, seeds);
+        return runs.compare(registry.withReach(measures, runs.measures()), seeds);
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class MetricSample {
     /** With this many seeds, a mode that one run in five has is missed in 1% of the samples. */
-    static final int SEEDS_FOR_MODES = 20;
+    public static final int SEEDS_FOR_MODES = 20;
 
     /** The sample must vary as much as if this many runs had crossed a cliff. */
     private static final int CROSSINGS = 3;

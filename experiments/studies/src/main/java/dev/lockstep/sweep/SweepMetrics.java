@@ -40,21 +40,20 @@ public final class SweepMetrics {
     private SweepMetrics() {}
 
     /**
-     * Returns the metrics to compare: the requested ones, or else the headline metrics and the costs.
+     * Returns the metrics to compare: the requested ones, or else the headline metrics and the costs. The reach is always compared.
      *
      * @param found the metrics that at least one run reported
      */
     public static List<String> compared(List<String> requested, Set<String> found, MetricRegistry metrics) {
         if (!requested.isEmpty()) {
-            return requested.stream().distinct().toList();
+            return metrics.withReach(requested, found);
         }
         // The oldest stored sweeps lack the availability metric.
         Stream<String> common = found.contains(RunFigures.OPERATIONS_PER_SECOND)
                 ? COMPARED.stream().filter(name -> found.contains(name) || !name.equals(Availability.FRACTION))
                 : COMPARED_WITHOUT_OPERATIONS.stream();
-        return Stream.concat(common, metrics.headlines().stream().filter(found::contains))
-                .distinct()
-                .toList();
+        Stream<String> headlines = metrics.headlines().stream().filter(found::contains);
+        return metrics.withReach(Stream.concat(common, headlines).toList(), found);
     }
 
     /**
@@ -132,10 +131,20 @@ public final class SweepMetrics {
         return requested.isEmpty() ? DEFAULTS : requested.stream().distinct().toList();
     }
 
+    /** Returns the columns of a table: the selected metrics, and each reach metric that is not 0 or absent in every cell. */
+    public static List<String> shown(List<String> requested, SweepResult result) {
+        Set<String> nonzero = result.cells().stream()
+                .flatMap(cell -> cell.measures().entrySet().stream())
+                .filter(metric -> metric.getValue().mean() != 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return result.metrics().withReach(selected(requested, result), nonzero);
+    }
+
     /**
      * Returns the requested metrics or else the headline metrics that some cell reported, or else the first few of the protocol.
      */
-    public static List<String> shown(List<String> requested, SweepResult result) {
+    private static List<String> selected(List<String> requested, SweepResult result) {
         if (!requested.isEmpty()) {
             return requested.stream().distinct().toList();
         }

@@ -276,4 +276,8 @@ final class Threshold {
                         : "CROSSED in " + violations + " of " + runs + " runs" + missing)
                 + worst;
     }
+
+    ThresholdMeasure measure() {
+        return measure;
+    }
 }

@@ -289,6 +289,13 @@ public final class Thresholds {
                 .sum();
     }
 
+    /** Returns whether a threshold applies to the metric with this canonical name. */
+    @Internal
+    public boolean constrains(String metric) {
+        return thresholds.stream()
+                .anyMatch(threshold -> threshold.measure().figure().equals(metric));
+    }
+
     /** Returns whether every run added so far meets all thresholds. */
     public boolean areKept() {
         return thresholds.stream().allMatch(Threshold::isMet);

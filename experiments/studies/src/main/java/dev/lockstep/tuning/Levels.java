@@ -64,7 +64,7 @@ final class Levels {
     }
 
     /** Returns the value of a number, duration or size, or NaN for other text. */
-    private static double magnitude(String text) {
+    static double magnitude(String text) {
         OptionalLong nanos = ValueKind.DURATION.parse(text);
         if (nanos.isPresent()) {
             return number(nanos);

@@ -90,6 +90,13 @@ public record Parameter(String path, String start, String values) {
         return domain().lowered(start).stream().map(value -> path + "=" + value).toList();
     }
 
+    /** Returns a {@code --set} assignment of the lowest allowed value, if that is below the initial one. */
+    @Internal
+    public Optional<String> lowest() {
+        String lowest = Levels.of(this).values().get(0);
+        return Levels.magnitude(lowest) < Levels.magnitude(start) ? Optional.of(path + "=" + lowest) : Optional.empty();
+    }
+
     /** Parses the allowed values into a search domain. */
     Domain domain() {
         Optional<Domain> range;

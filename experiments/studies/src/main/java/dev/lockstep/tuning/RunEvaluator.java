@@ -1,6 +1,7 @@
 package dev.lockstep.tuning;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -125,7 +126,11 @@ final class RunEvaluator implements Evaluator {
             excesses.add(bounds.excess(result));
             Measured value = Measured.of(measure.find(result, Map.of()).orElse(Double.NaN));
             values.add(value.withRisksOf(run, measure.figure()));
-            service.add(ServiceLevel.of(scenario, result));
+            // A threshold on a reach metric states how much of it the user needs.
+            List<Metric> reach = MetricRegistry.of(plan.scenario()).reach().stream()
+                    .filter(metric -> !bounds.constrains(metric.name()))
+                    .toList();
+            service.add(ServiceLevel.of(scenario, result, reach));
         }
 
         Evaluation evaluation() {

@@ -4,14 +4,15 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.LoadPeriods;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
@@ -20,9 +21,13 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
  *
  * @param availability the fraction of requests served within the deadline
  * @param success the fraction served at all, which still ranks systems that always miss the deadline
+ * @param reach the values of the {@linkplain Metric#asReach reach metrics} that the run reported
  */
 @Internal
-public record ServiceLevel(double availability, double success) {
+public record ServiceLevel(double availability, double success, Map<Metric, Double> reach) {
+
+    private static final Metric AVAILABILITY = Metric.fraction("availability", "");
+    private static final Metric SUCCESS = Metric.fraction("success", "");
 
     /** A start-up that takes more than this fraction of the load counts as an outage. */
     private static final double LONGEST_STARTUP = 0.5;
@@ -31,36 +36,57 @@ public record ServiceLevel(double availability, double success) {
     private static final double MIN_NOISE = 0.001;
     private static final double MAX_NOISE = 0.02;
 
-    public static ServiceLevel of(Scenario scenario, RunResult result) {
+    public static ServiceLevel of(Scenario scenario, RunResult result, List<Metric> reachMetrics) {
         Map<String, Number> values = MetricValues.of(result);
         long loadNanos = LoadPeriods.of(scenario.workload(), Duration.ZERO, scenario.duration())
                 .nanosBetween(0, Long.MAX_VALUE);
         double startup = values.getOrDefault(Availability.STARTUP, 0).doubleValue() * 1e9 / Math.max(1, loadNanos);
         double started = startup > LONGEST_STARTUP ? Math.max(0, 1 - startup) : 1;
+        Map<Metric, Double> reach = new LinkedHashMap<>();
+        for (Metric metric : reachMetrics) {
+            Optional.ofNullable(values.get(metric.name())).ifPresent(value -> reach.put(metric, value.doubleValue()));
+        }
         return new ServiceLevel(
                 started * values.getOrDefault(Availability.FRACTION, 0).doubleValue(),
-                values.getOrDefault("succeededShare", 0).doubleValue());
+                values.getOrDefault("succeededShare", 0).doubleValue(),
+                reach);
     }
 
     /** Describes what a change loses beyond noise, if anything. The runs are paired by index. */
     public static Optional<String> loss(List<ServiceLevel> before, List<ServiceLevel> after) {
-        return loss("availability", ServiceLevel::availability, before, after)
-                .or(() -> loss("success", ServiceLevel::success, before, after));
-    }
-
-    private static Optional<String> loss(
-            String name, ToDoubleFunction<ServiceLevel> fraction, List<ServiceLevel> before, List<ServiceLevel> after) {
-        if (before.isEmpty() || before.size() != after.size()) {
+        if (before.size() != after.size()) {
             return Optional.empty();
         }
-        SummaryStatistics losses = new SummaryStatistics();
+        return before.stream()
+                .flatMap(run -> run.values().keySet().stream())
+                .distinct()
+                .flatMap(metric -> loss(metric, before, after).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> loss(Metric metric, List<ServiceLevel> before, List<ServiceLevel> after) {
+        SummaryStatistics original = new SummaryStatistics();
+        SummaryStatistics changed = new SummaryStatistics();
+        SummaryStatistics changes = new SummaryStatistics();
         for (int i = 0; i < before.size(); i++) {
-            losses.addValue(fraction.applyAsDouble(before.get(i)) - fraction.applyAsDouble(after.get(i)));
+            Double first = before.get(i).values().get(metric);
+            Double second = after.get(i).values().get(metric);
+            if (first == null) {
+                continue;
+            } else if (second == null) {
+                return Optional.of("leaves a run without " + metric.name());
+            }
+            original.addValue(first);
+            changed.addValue(second);
+            changes.addValue(second - first);
         }
-        double noise = 2 * losses.getStandardDeviation() / Math.sqrt(before.size());
-        return losses.getMean() > Math.max(MIN_NOISE, Math.min(MAX_NOISE, noise))
-                ? Optional.of(
-                        "lowers " + name + " from " + percent(before, fraction) + " to " + percent(after, fraction))
+        double change = changes.getMean();
+        double noise = 2 * changes.getStandardDeviation() / Math.sqrt((double) changes.getN());
+        // Other units have no fixed scale, so the variation of the original runs limits their noise.
+        double maxNoise = metric.unit() == Metric.Unit.FRACTION ? MAX_NOISE : 2 * original.getStandardDeviation();
+        return worsening(metric, change) > Math.max(MIN_NOISE, Math.min(maxNoise, noise))
+                ? Optional.of((change < 0 ? "lowers " : "raises ") + metric.name() + " from "
+                        + text(metric, original.getMean()) + " to " + text(metric, changed.getMean()))
                 : Optional.empty();
     }
 
@@ -71,13 +97,31 @@ public record ServiceLevel(double availability, double success) {
 
     /** Returns whether this run is clearly worse than each of several with other seeds. */
     boolean isBelowAll(List<ServiceLevel> others) {
-        return others.stream()
-                .allMatch(
-                        other -> availability < other.availability - MAX_NOISE || success < other.success - MAX_NOISE);
+        return others.stream().allMatch(this::isBelow);
     }
 
-    private static String percent(List<ServiceLevel> runs, ToDoubleFunction<ServiceLevel> fraction) {
-        return NumberFormats.fixed(
-                        100 * runs.stream().mapToDouble(fraction).average().orElseThrow(), 1) + " %";
+    private boolean isBelow(ServiceLevel other) {
+        return values().entrySet().stream().anyMatch(own -> {
+            Double reference = other.values().get(own.getKey());
+            return reference != null && worsening(own.getKey(), own.getValue() - reference) > MAX_NOISE;
+        });
+    }
+
+    private Map<Metric, Double> values() {
+        Map<Metric, Double> values = new LinkedHashMap<>();
+        values.put(AVAILABILITY, availability);
+        values.put(SUCCESS, success);
+        values.putAll(reach);
+        return values;
+    }
+
+    private static double worsening(Metric metric, double change) {
+        return metric.direction() == Metric.Direction.LOWER ? change : -change;
+    }
+
+    private static String text(Metric metric, double value) {
+        return metric.unit() == Metric.Unit.FRACTION
+                ? NumberFormats.fixed(100 * value, 1) + " %"
+                : NumberFormats.fixed(value, 2);
     }
 }

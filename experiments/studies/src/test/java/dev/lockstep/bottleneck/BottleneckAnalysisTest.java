@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each limit is planted in a small cluster, and the analysis must name it and no other. */
 @Tag("ci")
@@ -64,6 +66,37 @@ class BottleneckAnalysisTest {
                 .filter(one -> one.proposal().text().contains(part))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{regions: {names: [us-east-1, 'US East (Ohio)', ca-central-1], clients: [us-west-2]}}",
+                "{regions: {names: ['a, north', b, c], csv: \"from;to;rtt_ms\\na, north;b;30\\nb;c;30\\nc;a, north;30\"}}",
+                "{mesh: {delay: 0s, clientDelay: 20ms}}"
+            })
+    void halfTheNetworkDelayHalvesTheLatencyInEveryTopology(String topology) {
+        Diagnosis diagnosis = diagnoseMedian("network.topology=" + topology);
+
+        assertThatTheLimitIs("distance", diagnosis);
+        assertThat(tried(diagnosis, "half the network delay").meanGain()).isBetween(0.4, 0.6);
+    }
+
+    @Test
+    void aLongBatchDelayIsTheLimit() {
+        Diagnosis diagnosis = diagnoseMedian("options.replication.batchDelay=100ms");
+
+        assertThatTheLimitIs("batch delay", diagnosis);
+        assertThat(diagnosis.advice().orElseThrow().proposal().text()).isEqualTo("options.replication.batchDelay=0s");
+    }
+
+    private static Diagnosis diagnoseMedian(String change) {
+        Scenario scenario = raft(change, "workload={openLoop: {rate: 50, start: 1s, operations: {readShare: 0}}}");
+        Goal median = Goal.parse("latency.p50", false, List.of());
+        BottleneckAnalysis analysis = BottleneckAnalysis.observe(
+                scenario, Seeds.range(1, BottleneckAnalysis.defaultSeeds(scenario)), median, 2, ProgressListener.NONE);
+        analysis.prepare(2).run(analysis);
+        return analysis.diagnosis();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.lockstep.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -10,6 +11,7 @@ import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +26,13 @@ class ServiceLevelTest {
     private static final String CLOSED = "workload: {closedLoop: {thinkTime: 100ms}}";
     private static final String TIMEOUTS = "options.viewChangeTimeout=2s,20s";
 
-    private static Tuning minimize(String metric, String fields, String over) {
+    private static Tuning minimize(String metric, String fields, String over, String... bounds) {
         ScenarioTree source = ScenarioTree.parse("{" + fields + "}");
         Scenario scenario = source.bind();
         TuningPlan plan = new TuningPlan(
                 scenario,
                 Goal.parse(metric, false, MetricRegistry.of(scenario)),
-                List.of(),
+                List.of(bounds),
                 List.of(Parameter.parse(over, source)),
                 Seeds.range(1, 2),
                 0.05,
@@ -47,7 +49,7 @@ class ServiceLevelTest {
 
     private static List<ServiceLevel> runs(Double... availabilities) {
         return Stream.of(availabilities)
-                .map(fraction -> new ServiceLevel(fraction, 1))
+                .map(fraction -> new ServiceLevel(fraction, 1, Map.of()))
                 .toList();
     }
 
@@ -73,6 +75,35 @@ class ServiceLevelTest {
         assertThat(tuning.setting().assignments()).containsExactly("options.viewChangeTimeout=2s");
         assertThat(tuning.plan().goal().text(Objects.requireNonNull(tuning.start())))
                 .startsWith("above ");
+    }
+
+    @Test
+    void onlyAThresholdLetsARumorReachFewerNodes() {
+        String rumor =
+                "protocol: rumor, nodes: 50, options: {k: 4}, workload: {openLoop: {rate: 2, stop: 5s}}, duration: 30s";
+        Tuning tuning = minimize("messages", rumor, "options.k=1,4");
+
+        assertThat(tuning.hasFound()).isFalse();
+        assertThat(tuning.steps().get(0).reason()).startsWith("lowers deliveryRatio");
+        assertThat(minimize("messages", rumor, "options.k=1,4", "deliveryRatio>50%")
+                        .setting()
+                        .assignments())
+                .containsExactly("options.k=1");
+    }
+
+    @Test
+    void aCountOfMissesMayNeitherRiseNorDisappear() {
+        Metric misses = Metric.count("misses", "").asReach().lowerIsBetter();
+        ServiceLevel none = new ServiceLevel(1, 1, Map.of(misses, 0.0));
+        ServiceLevel one = new ServiceLevel(1, 1, Map.of(misses, 1.0));
+
+        assertThat(misses.isReach()).isTrue();
+        assertThat(ServiceLevel.loss(List.of(none, none), List.of(none, one)))
+                .contains("raises misses from 0.00 to 0.50");
+        assertThat(ServiceLevel.loss(List.of(one, one), List.of(none, none))).isEmpty();
+        assertThat(ServiceLevel.loss(List.of(one), runs(1.0))).contains("leaves a run without misses");
+        assertThat(ServiceLevel.loss(runs(1.0), List.of(one))).isEmpty();
+        assertThat(one.isBelowAll(List.of(none, none))).isTrue();
     }
 
     @Test

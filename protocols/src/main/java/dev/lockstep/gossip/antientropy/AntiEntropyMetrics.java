@@ -12,6 +12,7 @@ final class AntiEntropyMetrics {
                             "differentMapsAtEnd",
                             "Distinct states among the live replicas at the end: 1 if they converged.")
                     .lowerIsBetter()
+                    .asReach()
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds("lastDifferentSeconds", "Last time at which live replicas differed.")
                     .lowerIsBetter()

@@ -12,6 +12,7 @@ final class BroadcastMetrics {
                             "reliability",
                             "Fraction of the live nodes that delivered a message, averaged over the messages.")
                     .higherIsBetter()
+                    .asReach()
                     .asHeadline()
                     .absentWhen("nothing was broadcast")
                     .revised(1),

@@ -10,6 +10,7 @@ final class RumorMetrics {
             Metric.count("rumors", "Rumors that at least one node received.").higherIsBetter(),
             Metric.fraction("deliveryRatio", "Fraction of the nodes that a rumor reached, averaged over the rumors.")
                     .higherIsBetter()
+                    .asReach()
                     .asHeadline()
                     .absentWhen("there was no rumor")
                     .revised(1),

@@ -12,10 +12,12 @@ final class SwimMetrics {
                     .higherIsBetter(),
             Metric.count("crashesUndetected", "Crashes that no member detected.")
                     .lowerIsBetter()
+                    .asReach()
                     .asHeadline()
                     .revised(1),
             Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
                     .lowerIsBetter()
+                    .asReach()
                     .revised(1),
             Metric.seconds(
                             "firstProbeFailedMeanSeconds",
@@ -104,6 +106,7 @@ final class SwimMetrics {
                             "userEventsIncomplete",
                             "Fraction of the user events that some live member lacks at the end, except those still in flight.")
                     .lowerIsBetter()
+                    .asReach()
                     .absentWhen("there was no user event")
                     .revised(1));
 

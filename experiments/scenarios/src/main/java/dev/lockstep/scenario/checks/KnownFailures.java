@@ -118,7 +118,7 @@ final class KnownFailures {
     }
 
     /** A deadlock that no single node detects is a call that waits for another node. */
-    private static boolean isWait(Violation violation) {
+    static boolean isWait(Violation violation) {
         String rule = violation.facts().rule();
         return WAITS.contains(rule) || (violation.invariant().equals(FailedCode.DEADLOCK) && violation.node() < 0);
     }

@@ -21,7 +21,9 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.KnownFailure;
 import dev.lockstep.scenario.NotEnabled;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.UndecidedChecks;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.liveness.RunExcuses;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -294,6 +296,16 @@ public final class RunChecks {
                 .map(CheckResult::name)
                 .filter(safety::contains)
                 .toList();
+    }
+
+    /** Returns whether a safety check or the code of a node failed. Unlike a missed time limit, no choice of timeouts explains that. */
+    public static boolean violatesSafety(RunResult result) {
+        return result.violations().stream()
+                .filter(violation -> !KnownFailures.isWait(violation))
+                .map(Violation::invariant)
+                .anyMatch(check -> result.checked().contains(check)
+                        || List.of(LinearizableClients.NAME, FailedCode.NODE, FailedCode.DEADLOCK)
+                                .contains(check));
     }
 
     private void addSafety(@Nullable String obstacle) {
