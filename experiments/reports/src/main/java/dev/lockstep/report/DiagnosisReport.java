@@ -216,15 +216,10 @@ public final class DiagnosisReport {
         return lines;
     }
 
-    /** Returns whether a gain that is not significant looks large enough to matter. */
-    private static boolean isUncertain(@Nullable Estimate gain) {
-        return gain != null && gain.mean() >= Diagnosis.LIMITING;
-    }
-
     private static String effect(Tried tried) {
         return switch (tried.effect()) {
             case HELPED -> "helped";
-            case NOTHING -> isUncertain(tried.gain()) ? "uncertain: add seeds" : "no effect shown";
+            case NOTHING -> tried.isUncertain() ? "uncertain: add seeds" : "no effect shown";
             case WORSE -> tried.reason().isEmpty() ? "made it worse" : tried.reason();
             case REFUSED -> "rejected: " + tried.reason();
             case NOT_COMPARED -> "could not be compared";

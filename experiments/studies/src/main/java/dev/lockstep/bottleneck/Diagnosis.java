@@ -77,7 +77,8 @@ public record Diagnosis(
     /** Returns whether a limit was found, or every proposal was ruled out. */
     public boolean isConclusive() {
         return limit().isPresent()
-                || (!tried.isEmpty() && tried.stream().noneMatch(one -> one.effect() == Effect.NOT_COMPARED));
+                || (!tried.isEmpty()
+                        && tried.stream().noneMatch(one -> one.effect() == Effect.NOT_COMPARED || one.isUncertain()));
     }
 
     private Stream<Tried> limiting() {

@@ -48,6 +48,13 @@ public record Tried(
         return finding.limit();
     }
 
+    /** Returns whether no effect was shown, although the confidence interval includes a gain of {@link Diagnosis#LIMITING}. */
+    @Internal
+    public boolean isUncertain() {
+        Double high = gain == null ? null : gain.high();
+        return effect == Effect.NOTHING && high != null && high >= Diagnosis.LIMITING;
+    }
+
     /** Returns the mean gain, or negative infinity if there is none. */
     double meanGain() {
         return gain == null ? Double.NEGATIVE_INFINITY : gain.mean();
