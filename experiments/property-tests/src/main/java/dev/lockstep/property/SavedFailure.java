@@ -3,6 +3,7 @@ package dev.lockstep.property;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -31,7 +32,8 @@ final class SavedFailure {
 
     /** Implements {@link Simulations#replay}. */
     RunResult replay() {
-        LastingReplay lasting = LastingReplay.of(capsule, ProgressListener.NONE);
+        ConsoleProgress progress = new ConsoleProgress("replay", ConsoleProgress.Unit.VIRTUAL_TIME, System.err, false);
+        LastingReplay lasting = LastingReplay.of(capsule, progress, progress::update);
         RunResult result = lasting.replay().result();
         if (lasting.outcome().isFailure()) {
             Capsule failed = failedRun(lasting);

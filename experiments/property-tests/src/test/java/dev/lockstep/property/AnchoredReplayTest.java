@@ -16,6 +16,9 @@ import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +55,29 @@ class AnchoredReplayTest {
         assertThat(replay.outcome()).isEqualTo(LastingReplay.Outcome.ANCHORS);
         assertThat(replay.anchored().violation().invariant()).isEqualTo("stored-stays");
         assertThat(replay.anchored().faults().faults().get(0).at()).isGreaterThan(Duration.ofSeconds(4));
+    }
+
+    /** A whole run reports many positions, and the anchor here is within its first thousandth. */
+    @Tag("ci")
+    @Test
+    void locatingAnAnchorIsReportedAndEndsThere() {
+        Capsule changed = electingWithin(shrunk(), "4s", "5s");
+        ((ObjectNode) changed.scenario()).put("duration", "1h");
+        List<String> steps = new ArrayList<>();
+        AtomicInteger polls = new AtomicInteger();
+        ProgressListener counting = new ProgressListener() {
+            @Override
+            public void reached(long nowNanos, long endNanos, long events) {}
+
+            @Override
+            public void poll() {
+                polls.addAndGet(steps.size());
+            }
+        };
+
+        assertThat(LastingReplay.of(changed, counting, steps::add).outcome()).isEqualTo(LastingReplay.Outcome.ANCHORS);
+        assertThat(steps).containsExactly("locating anchor 1 of 1");
+        assertThat(polls).hasValueBetween(1, 10);
     }
 
     /** A server that loses what it has not synced, after a leader was elected. */

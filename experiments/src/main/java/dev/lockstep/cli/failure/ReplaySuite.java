@@ -3,7 +3,7 @@ package dev.lockstep.cli.failure;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ConsoleProgress;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
@@ -44,10 +44,10 @@ final class ReplaySuite {
             @Nullable String otherClasses) {
 
         /** Replays a capsule, and adds its violation to a list if it still fails. */
-        static Line of(Path file, List<Violation> failures) {
-            try {
+        static Line of(Path file, List<Violation> failures, CommandSession session) {
+            try (ConsoleProgress progress = session.progress(ConsoleProgress.Unit.VIRTUAL_TIME)) {
                 Capsule capsule = Capsule.read(file);
-                LastingReplay replay = LastingReplay.of(capsule, ProgressListener.NONE);
+                LastingReplay replay = LastingReplay.of(capsule, progress, progress::update);
                 LastingReplay.Outcome outcome = replay.outcome();
                 if (outcome.isFailure()) {
                     failures.add(replay.violations().stream().findFirst().orElse(capsule.violation()));
@@ -74,7 +74,7 @@ final class ReplaySuite {
 
     /** Replays one capsule, prints the result as JSON, and returns the exit code. */
     int printJson(Path file) {
-        Line line = Line.of(file, failures);
+        Line line = Line.of(file, failures, session);
         if (line.problem() != null) {
             throw new InvalidInputException(line.problem());
         }
@@ -91,7 +91,7 @@ final class ReplaySuite {
     int run(Path folder) {
         List<Line> lines = new ArrayList<>();
         for (Path file : capsules(folder)) {
-            Line line = Line.of(file, failures);
+            Line line = Line.of(file, failures, session);
             lines.add(line);
             session.status(line.text());
         }

@@ -7,6 +7,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RoleTimeline;
 import dev.lockstep.scenario.RoleTimeline.Taken;
 import dev.lockstep.scenario.Run;
@@ -26,6 +27,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class Anchors {
 
     private final long seed;
+    private final ProgressListener progress;
     private final Scenario extended;
     private final List<Fault> faults;
     private final List<ScheduledAction> actions;
@@ -50,7 +55,8 @@ final class Anchors {
      *
      * @param extended the scenario, extended so that delayed steps still fit
      */
-    private Anchors(Capsule capsule, List<Anchor> anchors, Scenario extended) {
+    private Anchors(Capsule capsule, List<Anchor> anchors, Scenario extended, ProgressListener progress) {
+        this.progress = progress;
         this.seed = capsule.seed();
         this.extended = extended;
         List<Fault> planned = extended.faults().faults();
@@ -63,7 +69,7 @@ final class Anchors {
      * anchor does not occur. Target nodes are swapped with the nodes that now have their roles. Steps are placed in
      * order, because each can move later anchors. The duration is doubled to leave room for delayed steps.
      */
-    static Optional<Scenario> placed(Capsule capsule) {
+    static Optional<Scenario> placed(Capsule capsule, ProgressListener progress, Consumer<String> status) {
         Scenario scenario = capsule.resolvedScenario();
         List<Anchor> anchors = capsule.anchors();
         if (anchors == null || anchors.isEmpty()) {
@@ -72,7 +78,7 @@ final class Anchors {
         Scenario extended = scenario.toBuilder()
                 .duration(scenario.duration().multipliedBy(2))
                 .build();
-        return new Anchors(capsule, anchors, extended).place(anchors);
+        return new Anchors(capsule, anchors, extended, progress).place(anchors, status);
     }
 
     private static <T> List<T> without(List<Anchor> anchors, List<T> steps, int first) {
@@ -82,7 +88,7 @@ final class Anchors {
                 .toList();
     }
 
-    private Optional<Scenario> place(List<Anchor> anchors) {
+    private Optional<Scenario> place(List<Anchor> anchors, Consumer<String> status) {
         List<Fault> planned = extended.faults().faults();
         List<Anchor> inOrder = anchors.stream()
                 .filter(anchor -> anchor.fault()
@@ -90,6 +96,7 @@ final class Anchors {
                 .sorted(Comparator.comparing(this::original))
                 .toList();
         for (Anchor anchor : inOrder) {
+            status.accept("locating anchor " + (inOrder.indexOf(anchor) + 1) + " of " + inOrder.size());
             Optional<Taken> taken = find(anchor);
             if (taken.isEmpty()) {
                 return Optional.empty();
@@ -131,10 +138,12 @@ final class Anchors {
                 return known;
             }
         }
-        Optional<RoleTimeline> next = currentScenario().map(this::run);
+        Optional<RoleTimeline> next = currentScenario().map(scenario -> runUntil(anchor, scenario));
+        Optional<Taken> taken = next.flatMap(now -> now.find(anchor.role(), anchor.taken()));
         timeline = next.orElse(null);
-        validUntilNanos = Long.MAX_VALUE;
-        return next.flatMap(now -> now.find(anchor.role(), anchor.taken()));
+        // how far a run gets beyond its anchor depends on the machine
+        validUntilNanos = taken.map(Taken::timeNanos).orElse(0L);
+        return taken;
     }
 
     private Optional<Scenario> currentScenario() {
@@ -163,15 +172,24 @@ final class Anchors {
                 .toList());
     }
 
-    private RoleTimeline run(Scenario scenario) {
+    /** Cancels the run at the anchor, because one that is stopped would still finish its checks. */
+    private RoleTimeline runUntil(Anchor anchor, Scenario scenario) {
         Run run = Runner.prepare(scenario, seed);
+        RoleTimeline roles = run.roleTimeline();
+        BooleanSupplier isFound =
+                () -> roles.find(anchor.role(), anchor.taken()).isPresent();
         try {
-            run.findViolation((nowNanos, endNanos, events) -> {});
+            run.findViolation(ProgressListener.both(
+                    ProgressListener.polling(progress::poll), ProgressListener.cancellingWhen(isFound)));
+        } catch (CancellationException e) {
+            if (!isFound.getAsBoolean()) {
+                throw e;
+            }
         } catch (RunFailedException e) {
             // The timeline up to the failure is still valid.
-            return run.roleTimeline();
+            return roles;
         }
-        return run.roleTimeline();
+        return roles;
     }
 
     private Fault moved(Fault fault, Duration at, int original, int now) {

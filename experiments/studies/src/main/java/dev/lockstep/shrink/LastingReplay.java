@@ -11,6 +11,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Replay;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,14 +58,19 @@ public record LastingReplay(
 
     /** Replays a capsule. */
     public static LastingReplay of(Capsule capsule, ProgressListener progress) {
+        return of(capsule, progress, status -> {});
+    }
+
+    /** Replays a capsule, and describes each step of the search for its anchors to {@code status}. */
+    public static LastingReplay of(Capsule capsule, ProgressListener progress, Consumer<String> status) {
         Replay replay = capsule.replay(progress);
         if (replay.reproduced()) {
             return new LastingReplay(replay, Outcome.EXACT, null);
         } else if (failsSameCheck(capsule, replay.result())) {
             return new LastingReplay(replay, Outcome.PLAN, null);
         }
-        Capsule anchored = Anchors.placed(capsule)
-                .flatMap(scenario -> failing(capsule, scenario))
+        Capsule anchored = Anchors.placed(capsule, progress, status)
+                .flatMap(scenario -> failing(capsule, scenario, progress))
                 .orElse(null);
         if (anchored != null) {
             return new LastingReplay(replay, Outcome.ANCHORS, anchored);
@@ -81,9 +87,9 @@ public record LastingReplay(
         return !result.held() && result.violations().get(0).isOfSameCheckAs(capsule.violation());
     }
 
-    private static Optional<Capsule> failing(Capsule capsule, Scenario scenario) {
+    private static Optional<Capsule> failing(Capsule capsule, Scenario scenario, ProgressListener progress) {
         Run run = Runner.prepare(scenario, capsule.seed());
-        return run.findViolation(ProgressListener.NONE)
+        return run.findViolation(progress)
                 .filter(violation -> violation.isOfSameCheckAs(capsule.violation()))
                 .map(violation -> Capsule.of(run, violation));
     }
