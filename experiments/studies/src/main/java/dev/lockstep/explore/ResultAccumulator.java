@@ -2,11 +2,19 @@ package dev.lockstep.explore;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.check.CompositeInvariant;
+import dev.lockstep.check.Invariant;
 import dev.lockstep.coverage.CoverageSummary;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +76,7 @@ public final class ResultAccumulator {
     }
 
     private void add(Tried tried, Set<Long> seen, List<CheckResult> outcomes) {
-        checks = checks.plus(variants.countRepeated(outcomes));
+        checks = checks.plus(variants.countRepeated(withImpliedPasses(outcomes, tried.scenario())));
         runs++;
         events += tried.events();
         runCpuSeconds += tried.cpuSeconds();
@@ -128,5 +136,37 @@ public final class ResultAccumulator {
                 scope,
                 checks,
                 coverage);
+    }
+
+    /**
+     * Adds the passes of checks that a run lists by name only if it omits them: the optional parts of another check, and
+     * {@code convergence}, which stands for several.
+     */
+    private static List<CheckResult> withImpliedPasses(List<CheckResult> listed, Scenario scenario) {
+        Deployment<?> group = Deployment.of(
+                scenario.protocol(),
+                scenario.options(),
+                GroupIds.of(scenario.groups(), scenario.cluster()).one());
+        List<String> implied = new ArrayList<>();
+        for (Invariant invariant : scenario.checks().invariants() ? group.invariants() : List.<Invariant>of()) {
+            if (invariant instanceof CompositeInvariant whole && havePassed(List.of(whole), listed)) {
+                implied.addAll(whole.optionalParts());
+            }
+        }
+        Duration hop = scenario.checks().synchronousHop();
+        if (hop != null && havePassed(group.convergence(new Synchrony(Duration.ZERO, hop)), listed)) {
+            implied.add("convergence");
+        }
+        listed.forEach(check -> implied.remove(check.name()));
+        List<CheckResult> all = new ArrayList<>(listed);
+        implied.forEach(name -> all.add(new CheckResult(name, CheckStatus.PASSED, null, "", "")));
+        return all;
+    }
+
+    private static boolean havePassed(List<Invariant> invariants, List<CheckResult> listed) {
+        List<String> names = invariants.stream().map(Invariant::name).toList();
+        List<CheckResult> theirs =
+                listed.stream().filter(check -> names.contains(check.name())).toList();
+        return CheckStatus.of(theirs) == CheckStatus.PASSED;
     }
 }

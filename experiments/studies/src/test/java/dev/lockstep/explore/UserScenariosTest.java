@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Correct protocols in the environments that users describe. */
 class UserScenariosTest {
@@ -85,6 +86,21 @@ class UserScenariosTest {
             }
         }
         assertThat(lastPhases).isNotEmpty();
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anOptionalPartOfACheckPassesInTheRunsThatIncludeIt(int groups) {
+        String yaml = "{protocol: raft, groups: " + groups
+                + ", nodes: 6, clients: 2, duration: 40s, checks: {synchronousHop: 20ms}, workload: {openLoop: {rate: 20}}}";
+
+        assertThat(Explorations.run(Explorations.plan(yaml, StrategyName.RANDOM, 2))
+                        .checks()
+                        .checks())
+                .filteredOn(check -> check.runs().passed() == 2)
+                .extracting(CheckSummary.Total::name)
+                .contains("raft-safety", "leader-has-followers", "reads-are-current", "convergence");
     }
 
     private static HuntPlan plan(String name, int seeds) throws IOException {

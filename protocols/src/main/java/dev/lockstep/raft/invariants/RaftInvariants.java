@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.CompositeInvariant;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nearly all events are routine: a server appends, syncs, commits or applies entries. A property can
  * {@linkplain RaftInvariant#suspend suspend} a server's routine events until that server emits a non-routine one.
  */
-public final class RaftInvariants implements Invariant {
+public final class RaftInvariants implements CompositeInvariant {
 
     private static final List<Class<?>> ROUTINE = List.of(
             RaftEvent.EntriesAppended.class,
@@ -122,6 +123,15 @@ public final class RaftInvariants implements Invariant {
             omitted.add(Invariant.notApplicable("reads-are-current", "options.reads.mode allows stale reads"));
         }
         return omitted;
+    }
+
+    @Internal
+    @Override
+    public List<String> optionalParts() {
+        return Stream.of(invariants)
+                .filter(part -> part instanceof LeaderHasFollowers || part instanceof ReadsAreCurrent)
+                .map(Invariant::name)
+                .toList();
     }
 
     @Override
