@@ -67,7 +67,7 @@ record CostOrigin(@Nullable FittedCosts fit, List<String> assigned) {
     }
 
     static CostOrigin of(UnsetFields unset) {
-        return unset.origin() instanceof CostOrigin origin ? origin : new CostOrigin(null, List.of());
+        return unset.origin(CostOrigin.class).orElseGet(() -> new CostOrigin(null, List.of()));
     }
 
     /**

@@ -30,6 +30,7 @@ import dev.lockstep.protocol.Places;
 import dev.lockstep.scenario.faults.AllowedFaults;
 import dev.lockstep.scenario.syntax.PlacementNotes;
 import dev.lockstep.scenario.syntax.ScenarioValidation;
+import dev.lockstep.scenario.syntax.WrittenRanges;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Preload;
@@ -395,6 +396,7 @@ public record Scenario(
         }
         DefaultWorkload.note(this).ifPresent(notes::add);
         notes.addAll(PlacementNotes.ofRepeatedRoles(faults));
+        notes.addAll(WrittenRanges.of(unset).notes(this));
         notes.addAll(TraceRepeats.asIn(effectiveRevision(), workload).notes(duration));
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), options, workload).ifPresent(notes::add);

@@ -24,6 +24,7 @@ import dev.lockstep.scenario.syntax.JsonTrees;
 import dev.lockstep.scenario.syntax.KindExpansion;
 import dev.lockstep.scenario.syntax.LocationExpansion;
 import dev.lockstep.scenario.syntax.ScenarioValidation;
+import dev.lockstep.scenario.syntax.WrittenRanges;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Routing;
@@ -256,7 +257,8 @@ public final class ScenarioTree {
                 changed.remove("nodes");
             }
             Presets.unset(changed, field.path());
-            if (stillUnset != null && stillUnset.origin() instanceof CostOrigin origin) {
+            if (stillUnset != null && stillUnset.origin(CostOrigin.class).isPresent()) {
+                CostOrigin origin = CostOrigin.of(stillUnset);
                 stillUnset = stillUnset.withOrigin(origin.assign(changed, String.join(".", field.path())));
             }
             field.applyTo(changed);
@@ -439,6 +441,7 @@ public final class ScenarioTree {
                 .unset(Objects.requireNonNullElse(unset, bound.unset())
                         .withAutomaticOf(bound.unset())
                         .withSource(presetSource)
+                        .withOrigin(WrittenRanges.of(unset).plus(root))
                         .withOrigin(costOrigin))
                 .runtimeRevision(revisionOf(root).orElse(null))
                 .administration(AdministrationParser.read(root.path(ADMINISTRATION), protocol))
@@ -497,7 +500,7 @@ public final class ScenarioTree {
 
     /** Returns null unless this tree was made from a scenario. */
     private @Nullable CostOrigin costOrigin() {
-        return unset != null && unset.origin() instanceof CostOrigin origin ? origin : null;
+        return unset == null ? null : unset.origin(CostOrigin.class).orElse(null);
     }
 
     private ObjectNode withLocatedClasses() {

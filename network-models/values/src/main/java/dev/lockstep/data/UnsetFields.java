@@ -6,6 +6,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -31,7 +32,7 @@ public final class UnsetFields {
     private final @Nullable ObjectNode source;
     private final List<FormerValue> former;
     private final @Nullable Record context;
-    private final @Nullable Record origin;
+    private final List<Record> origins;
 
     private UnsetFields(
             Collection<String> names,
@@ -39,8 +40,8 @@ public final class UnsetFields {
             @Nullable ObjectNode source,
             List<FormerValue> former,
             @Nullable Record context,
-            @Nullable Record origin) {
-        this.origin = origin;
+            List<Record> origins) {
+        this.origins = origins;
         this.context = context;
         this.former = List.copyOf(former);
         this.source = source;
@@ -50,7 +51,7 @@ public final class UnsetFields {
 
     /** Returns unset fields that mean the same as their default. They affect neither equality nor serialization. */
     public static UnsetFields of(String... names) {
-        return new UnsetFields(List.of(names), List.of(), null, List.of(), null, null);
+        return new UnsetFields(List.of(names), List.of(), null, List.of(), null, List.of());
     }
 
     /**
@@ -58,7 +59,7 @@ public final class UnsetFields {
      * {@value #AUTO}.
      */
     public static UnsetFields automatic(String... names) {
-        return new UnsetFields(List.of(), List.of(names), null, List.of(), null, null);
+        return new UnsetFields(List.of(), List.of(names), null, List.of(), null, List.of());
     }
 
     /** Returns the names of the fields of a record class that accept {@value #AUTO}. */
@@ -83,23 +84,23 @@ public final class UnsetFields {
                 source,
                 former.stream().filter(value -> !value.overlaps(path)).toList(),
                 context,
-                origin);
+                origins);
     }
 
     /** Returns a copy in which {@code name} is reset to {@value #AUTO}. */
     public UnsetFields withAutomatic(String name) {
         return new UnsetFields(
-                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former, context, origin);
+                names, Stream.concat(automatic.stream(), Stream.of(name)).toList(), source, former, context, origins);
     }
 
     /** Returns a copy that has the automatic fields of {@code other} instead of its own. */
     public UnsetFields withAutomaticOf(UnsetFields other) {
-        return new UnsetFields(names, other.automatic, source, former, context, origin);
+        return new UnsetFields(names, other.automatic, source, former, context, origins);
     }
 
     /** Returns a copy that holds the fields as the user wrote them. They affect neither equality nor serialization. */
     public UnsetFields withSource(@Nullable ObjectNode written) {
-        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former, context, origin);
+        return new UnsetFields(names, automatic, written == null ? null : written.deepCopy(), former, context, origins);
     }
 
     /** Returns a copy of the argument of {@link #withSource}, or null. */
@@ -109,7 +110,7 @@ public final class UnsetFields {
 
     /** Returns a copy with fields that follow the runtime revision until they are set. They affect neither equality nor serialization. */
     public UnsetFields withFormer(List<FormerValue> values) {
-        return new UnsetFields(names, automatic, source, values, context, origin);
+        return new UnsetFields(names, automatic, source, values, context, origins);
     }
 
     /** Returns the assignments that give the unset fields the values that they had in a runtime revision. */
@@ -122,7 +123,7 @@ public final class UnsetFields {
 
     /** Returns a copy with a value from outside the record on which its defaults depend. It affects neither equality nor serialization. */
     public UnsetFields withContext(Record value) {
-        return new UnsetFields(names, automatic, source, former, value, origin);
+        return new UnsetFields(names, automatic, source, former, value, origins);
     }
 
     /** Returns the argument of {@link #withContext}, or null. */
@@ -132,12 +133,14 @@ public final class UnsetFields {
 
     /** Returns a copy that records where the values of nested fields come from. It affects neither equality nor serialization. */
     public UnsetFields withOrigin(Record value) {
-        return new UnsetFields(names, automatic, source, former, context, value);
+        Stream<Record> others = origins.stream().filter(other -> other.getClass() != value.getClass());
+        List<Record> all = Stream.concat(others, Stream.of(value)).toList();
+        return new UnsetFields(names, automatic, source, former, context, all);
     }
 
-    /** Returns the argument of {@link #withOrigin}, or null. */
-    public @Nullable Record origin() {
-        return origin;
+    /** Returns the last argument of {@link #withOrigin} that has this type. */
+    public <T extends Record> Optional<T> origin(Class<T> type) {
+        return origins.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     Set<String> automaticNames() {
