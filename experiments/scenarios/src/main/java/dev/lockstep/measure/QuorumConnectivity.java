@@ -125,6 +125,21 @@ public final class QuorumConnectivity {
         return found;
     }
 
+    /** Returns the clients that are linked to all replicas, provided that those are up and linked to each other. */
+    BitSet clientsWithAllReplicas() {
+        BitSet clients = new BitSet();
+        clients.set(replicas, size);
+        for (int node = 0; node < replicas && !isComplete(); node++) {
+            BitSet senders = sendersTo(node);
+            if (senders.nextClearBit(0) < replicas) {
+                return new BitSet();
+            }
+            clients.and(senders);
+            clients = linkedTo(node, clients);
+        }
+        return clients;
+    }
+
     private BitSet linkedTo(int node, BitSet peers) {
         BitSet linked = (BitSet) peers.clone();
         reversedCuts.removeReceivers(node, linked);

@@ -304,8 +304,10 @@ public final class Watchdog implements Invariant {
     private void updateClientsWithQuorum(long timeNanos) {
         if (evidence != null) {
             boolean isComplete = connectivity.isComplete();
-            evidence.reachQuorum(
-                    timeNanos, connectivity.clientsWithQuorum(isComplete ? quorum.withoutRule() : quorum), isComplete);
+            evidence.connect(
+                    timeNanos,
+                    connectivity.clientsWithQuorum(isComplete ? quorum.withoutRule() : quorum),
+                    connectivity.clientsWithAllReplicas());
             ruleDueNanos = isComplete ? Long.MAX_VALUE : timeNanos + RULE_INTERVAL_NANOS;
         }
     }

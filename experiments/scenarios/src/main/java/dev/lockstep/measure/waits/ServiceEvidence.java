@@ -2,22 +2,32 @@ package dev.lockstep.measure.waits;
 
 import static dev.lockstep.measure.waits.StablePeriod.NEVER;
 
+import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeMultiset;
+import com.google.common.collect.TreeRangeSet;
+import com.google.common.math.LongMath;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * undecided.
  *
  * <ol>
- *   <li>No wait for a success exceeded the limit: the group's while a client reached a quorum, and each client's while everything was
- *       connected.
- *   <li>99 % of the requests that were invoked with a quorum succeeded within the limit. Requests beyond the capacity do not count:
+ *   <li>No wait for a success exceeded the limit: the group's while a client reached a quorum, and each client's while it and all
+ *       replicas were connected.
+ *   <li>99 % of the requests that were invoked with a quorum succeeded within the limit. Requests beyond the capacity are no misses:
  *       those that only wait their turn, and those that found a node saturated.
  *   <li>No client ends the run in a wait of over a fifth of the limit.
  * </ol>
@@ -46,25 +56,20 @@ public final class ServiceEvidence {
     private final ClientStarvation starvation;
     private final Client[] clients;
     private final Gap group = new Gap("no operation", new Clock(), "a client reached a quorum");
-    private final Clock connected = new Clock();
 
-    /** The active faults that cut links, and those that lose some messages, by their index in the plan. */
+    /** The active faults that cut links between replicas, and those that lose some messages, by their index in the plan. */
     private final BitSet cuts = new BitSet();
 
     private final BitSet losses = new BitSet();
     private final BitSet down = new BitSet();
-    private boolean isImpaired;
-
-    /** Since when there has been none of those, or {@link StablePeriod#NEVER}. */
-    private long intactSinceNanos;
 
     private long served;
 
     /** The second of invocation of each request that missed the limit. */
     private final Multiset<Long> missed = TreeMultiset.create();
 
-    /** The run-wide ids of the nodes that a fault has slowed down. Their saturation does not show that the load is too high. */
-    private final BitSet slowed = new BitSet();
+    /** When a fault slowed down each node, by its run-wide id. Its saturation then does not show that the load is too high. */
+    private final Map<Integer, RangeSet<Long>> slowed = new TreeMap<>();
 
     private long slowestNanos;
     private @Nullable Undecided undecided;
@@ -79,14 +84,14 @@ public final class ServiceEvidence {
                 .toArray(Client[]::new);
     }
 
-    /** Sets the clients that reach a quorum from now on, and whether all nodes and links that a quorum may need work. */
-    public void reachQuorum(long nowNanos, BitSet ids, boolean isComplete) {
-        isImpaired = !isComplete;
-        update(nowNanos);
-        group.clock.set(nowNanos, !ids.isEmpty());
+    /** Sets the clients that reach a quorum from now on, and those that reach all replicas. */
+    public void connect(long nowNanos, BitSet withQuorum, BitSet withAll) {
+        group.clock.set(nowNanos, !withQuorum.isEmpty());
         for (Client client : clients) {
-            client.quorum.set(nowNanos, ids.get(client.id));
+            client.quorum.set(nowNanos, withQuorum.get(client.id));
+            client.reachesAll = withAll.get(client.id);
         }
+        update(nowNanos);
     }
 
     /** Follows an event before the table does. {@code operation} is the one that a client begins or ends with it, if any. */
@@ -98,13 +103,13 @@ public final class ServiceEvidence {
                 complete(nowNanos, operation, event instanceof ClientEvent.Succeeded);
             }
         } else if (event instanceof FaultEvent.Began began && nodes.isAffectedBy(began.fault())) {
-            begin(began.index(), began.fault());
+            begin(nowNanos, began.index(), began.fault());
             update(nowNanos);
         } else if (event instanceof FaultEvent.Ended ended) {
             cuts.clear(ended.index());
             losses.clear(ended.index());
             update(nowNanos);
-        } else if (event instanceof NodeLifecycle.Started) {
+        } else if (event instanceof NodeLifecycle.Started && down.get(node)) {
             down.clear(node);
             update(nowNanos);
         } else if (event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Compromised) {
@@ -117,21 +122,36 @@ public final class ServiceEvidence {
         }
     }
 
-    private void begin(int index, Fault fault) {
+    private void begin(long nowNanos, int index, Fault fault) {
         FaultType type = FaultType.of(fault);
+        if (fault.targets().stream().anyMatch(NodeTarget::isRole)) {
+            return;
+        }
         if (type.category() == FaultType.Category.CUTS) {
-            cuts.set(index);
+            Predicate<NodeTarget> isReplica =
+                    target -> nodes.isMember().test(target.id()) && nodes.run().isReplica(target.id());
+            cuts.set(index, FaultType.handler(fault).restrict(fault, isReplica).isPresent());
         } else if (type == FaultType.DROP_MESSAGES
                 || (fault instanceof LinkFault.Degrade links && links.loss() + links.corrupt() > 0)) {
             losses.set(index);
         } else if (FaultType.handler(fault).slowdown(fault) != null) {
-            fault.targets().stream().filter(target -> !target.isRole()).forEach(target -> slowed.set(target.id()));
+            Duration window = fault.window();
+            Range<Long> period = window == null
+                    ? Range.atLeast(nowNanos)
+                    : Range.closed(nowNanos, LongMath.saturatedAdd(nowNanos, window.toNanos()));
+            fault.targets()
+                    .forEach(target -> slowed.computeIfAbsent(target.id(), id -> TreeRangeSet.create())
+                            .add(period));
         }
     }
 
     private void update(long nowNanos) {
-        connected.set(nowNanos, !isImpaired && cuts.isEmpty() && down.isEmpty());
-        intactSinceNanos = connected.isRunning && losses.isEmpty() ? Math.min(intactSinceNanos, nowNanos) : NEVER;
+        for (Client client : clients) {
+            boolean isConnected = client.reachesAll && cuts.isEmpty() && down.isEmpty();
+            client.gap.clock.set(nowNanos, isConnected);
+            client.intactSinceNanos =
+                    isConnected && losses.isEmpty() ? Math.min(client.intactSinceNanos, nowNanos) : NEVER;
+        }
     }
 
     private Client client(int id) {
@@ -152,7 +172,7 @@ public final class ServiceEvidence {
         }
         operation.isEvidence = true;
         operation.quorumClockNanos = client.quorum.isRunning ? client.quorum.read(nowNanos) : NEVER;
-        operation.wasIntact = client.newestServedNanos >= intactSinceNanos;
+        operation.wasIntact = client.isIntact();
         client.gap.invoke(nowNanos);
         group.invoke(nowNanos);
     }
@@ -162,7 +182,7 @@ public final class ServiceEvidence {
         if (!isSuccess) {
             client.gap.fail(nowNanos, operation);
             group.fail(nowNanos, operation);
-            if (operation.wasIntact && intactSinceNanos != NEVER && !starvation.mayReject(operation)) {
+            if (operation.wasIntact && client.isIntact() && !starvation.mayReject(operation)) {
                 miss(nowNanos, operation);
             }
             return;
@@ -240,9 +260,11 @@ public final class ServiceEvidence {
 
     /** Includes the next second, because an overload may begin just before the end of this one. */
     private boolean wasSaturatedIn(long second) {
-        IntStream unimpaired =
-                IntStream.range(0, nodes.group().size()).map(nodes.idInRun()).filter(id -> !slowed.get(id));
-        return limits.wasSaturated(unimpaired, second * SECOND_NANOS, (second + 2) * SECOND_NANOS);
+        Range<Long> period = Range.closed(second * SECOND_NANOS, (second + 2) * SECOND_NANOS);
+        IntStream unimpaired = IntStream.range(0, nodes.group().size())
+                .map(nodes.idInRun())
+                .filter(id -> !slowed.getOrDefault(id, ImmutableRangeSet.of()).intersects(period));
+        return limits.wasSaturated(unimpaired, period.lowerEndpoint(), period.upperEndpoint());
     }
 
     /** Returns the first part of the condition that the run missed, if any. Valid after {@link #finish}. */
@@ -261,12 +283,22 @@ public final class ServiceEvidence {
         final Queue reads = new Queue();
         final Queue writes = new Queue();
 
-        /** The latest invocation that has succeeded. Until one follows a fault, the client may still be failing over. */
+        /** The latest invocation that has succeeded. */
         long newestServedNanos = -1;
+
+        boolean reachesAll = true;
+
+        /** Since when no crash, cut or lossy fault has affected this client or a replica, or {@link StablePeriod#NEVER}. */
+        long intactSinceNanos;
 
         Client(int id) {
             this.id = id;
-            this.gap = new Gap("no operation of client " + id, connected, "all nodes were connected");
+            this.gap = new Gap("no operation of client " + id, new Clock(), "it was connected to all replicas");
+        }
+
+        /** Until its first success after a fault, the client may still be failing over. */
+        boolean isIntact() {
+            return newestServedNanos >= intactSinceNanos;
         }
 
         Queue queueOf(AwaitedOperation operation) {

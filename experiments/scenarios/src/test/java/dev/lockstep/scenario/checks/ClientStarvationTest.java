@@ -158,7 +158,7 @@ class ClientStarvationTest {
                 "faults=[pause: {node: 2, at: 1s, lasts: 100ms, every: 2s, times: 9}]");
 
         assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
-        assertThat(check.reason()).contains("for over 5s in which all nodes were connected");
+        assertThat(check.reason()).contains("for over 5s in which it was connected to all replicas");
     }
 
     @Test

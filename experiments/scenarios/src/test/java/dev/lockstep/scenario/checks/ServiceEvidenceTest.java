@@ -48,6 +48,9 @@ class ServiceEvidenceTest {
                 "options.fails=true",
                 "options.fails=true; " + PAUSES,
                 "faults=[crash: {node: 2, at: 1s}]",
+                "options.fails=true; faults=[crash: {node: 3, at: 500ms}]",
+                "options.fails=true; faults=[isolate: {node: 3, at: 500ms, lasts: 19s}]; network.ordering=DATAGRAM",
+                "options.fails=true; groups=2; nodes=6; clients=4; faults=[partition: {groups: [[0, 1, 2], [3, 4, 5]], at: 500ms}]",
                 "network.loss=0.02",
                 "groups=2; nodes=6; clients=4",
                 "faults=[slow: {node: 2, at: 1s, cpuFactor: 10000}]",
@@ -108,7 +111,12 @@ class ServiceEvidenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"costs.receiveMessage=20ms; workload.openLoop.rate=150", SPIKE})
+    @ValueSource(
+            strings = {
+                "costs.receiveMessage=20ms; workload.openLoop.rate=150",
+                SPIKE,
+                SPIKE + "; faults=[slow: {node: all, at: 100ms, lasts: 100ms, cpuFactor: 2}]"
+            })
     void aCorrectStoreThatIsOverloadedPasses(String changes) {
         assertThat(progress(changes).status()).isEqualTo(CheckStatus.PASSED);
     }
