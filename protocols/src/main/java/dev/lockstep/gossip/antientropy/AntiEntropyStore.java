@@ -114,7 +114,7 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions>, FlowCon
                 new ExchangeMeasure(),
                 deletions,
                 new HealMeasure(options, cluster, keys, deletions.values()),
-                new WriteSpreadMeasure(cluster, keys));
+                new WriteSpreadMeasure(cluster, keys, deletions.values()));
     }
 
     @Override

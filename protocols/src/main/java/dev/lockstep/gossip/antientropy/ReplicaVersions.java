@@ -47,7 +47,12 @@ final class ReplicaVersions {
 
     @Nullable
     Version get(int replica, String key) {
-        return versions[heldRow(replica, keys.find(key))];
+        return get(replica, keys.find(key));
+    }
+
+    @Nullable
+    Version get(int replica, int key) {
+        return versions[heldRow(replica, key)];
     }
 
     /** Removes all versions of a replica. Does nothing for a client. */

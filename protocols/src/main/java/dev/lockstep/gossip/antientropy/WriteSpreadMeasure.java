@@ -8,7 +8,6 @@ import dev.lockstep.protocol.LowerBound;
 import dev.lockstep.protocol.SpreadMeasure;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,20 +18,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures the time until every replica that stayed up has stored a write, or a newer version of its key. A write is
  * right-censored if the run ends or the last replica that lacks it crashes.
+ *
+ * <p>A replica that lacks a write also lacks the newer ones of its key. So for each key, it suffices to watch one replica that
+ * lacks the oldest pending write, and to look for the next when that one has it. Updates of other replicas cost one comparison.
  */
 final class WriteSpreadMeasure implements SpreadMeasure {
     /** The sampling rate halves with each multiple of this many unfinished writes, which bounds the memory in a partition. */
     private static final int WRITES_PER_HALVING = 16_384;
 
-    /** How many of a key's newest writes are tried before its tree is searched. */
-    private static final int MAX_LINEAR_STEPS = 3;
+    /** With this many pending writes of a key, reading a replica's version is slow enough to cache it. */
+    private static final int MIN_CACHED_WRITES = 32;
+
+    private static final long DOWN = Long.MAX_VALUE;
+    private static final Version OLDEST = new Version(Long.MIN_VALUE, 0);
 
     private final Cluster cluster;
-    private final BitSet up = new BitSet();
     private final KeyNumbers numbers;
+    private final ReplicaVersions values;
+
+    /** The newest death certificates that the replicas have stored, including those that have since expired. */
+    private final ReplicaVersions deletions;
+
+    /** The sequence number of each replica's latest start, or {@link #DOWN}. */
+    private final long[] starts;
+
+    private long lastStart;
     private final List<Key> keys = new ArrayList<>();
-    /** The last pending write of each key. Most updates store this one, and need not read the {@link Key}. */
-    private @Nullable Write[] newestByKey = new Write[0];
+
+    /** For each key, the first replica that lacks its oldest pending write, or 0 if there is no such write. */
+    private int[] watchedByKey = {};
 
     private final SpreadTimes times = new SpreadTimes();
     private LongPredicate window = startNanos -> true;
@@ -40,40 +54,31 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     private long writesSinceSample;
     private long lastFinishNanos;
 
-    /** A sampled write, which stands for {@code weight} writes. */
-    private static final class Write {
-        final Version version;
-        final long startNanos;
-        final long weight;
-        final BitSet missing;
-
-        /** The preceding pending write of the key. */
-        @Nullable
-        Write older;
-
-        Write(Version version, long startNanos, long weight, BitSet missing) {
-            this.version = version;
-            this.startNanos = startNanos;
-            this.weight = weight;
-            this.missing = missing;
-        }
-    }
+    /** A sampled write, which stands for {@code weight} writes. It ignores replicas that started after {@code lastStart}. */
+    private record Write(Version version, long startNanos, long weight, long lastStart) {}
 
     private static final class Key {
-        /** A replica that is missing for one version is missing for all newer ones. */
         final NavigableMap<Version, Write> pending = new TreeMap<>();
 
+        /** The version that each replica had when it was last read. Null unless many writes are pending. */
+        Version @Nullable [] cached;
+
         /** The newest version that is not pending. An older write is obsolete from the start, and is not measured. */
-        Version untracked = new Version(Long.MIN_VALUE, 0);
+        Version untracked = OLDEST;
 
         void untrack(Version version) {
-            untracked = version.compareTo(untracked) > 0 ? version : untracked;
+            untracked = newer(untracked, version);
         }
     }
 
-    WriteSpreadMeasure(Cluster cluster, KeyNumbers numbers) {
+    /** Creates the measure. Each event must be applied to {@code values} before this measure observes it. */
+    WriteSpreadMeasure(Cluster cluster, KeyNumbers numbers, ReplicaVersions values) {
         this.cluster = cluster;
         this.numbers = numbers;
+        this.values = values;
+        this.deletions = new ReplicaVersions(cluster, numbers);
+        this.starts = new long[cluster.replicas()];
+        Arrays.fill(starts, DOWN);
     }
 
     @Override
@@ -85,16 +90,24 @@ final class WriteSpreadMeasure implements SpreadMeasure {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored) {
             int key = number(stored.key());
-            if (stored.isWrite()) {
-                begin(key, stored.version(), timeNanos);
+            if (stored.isCertificate()) {
+                deletions.put(node, stored.key(), newer(stored.version(), deletions.get(node, key)));
             }
-            release(key, newestUpTo(key, stored.version()), node, timeNanos);
+            if (stored.isWrite()) {
+                begin(keys.get(key), stored.version(), timeNanos);
+            }
+            if (stored.isWrite() || watchedByKey[key] == node) {
+                finishWrites(key, true, timeNanos);
+            }
         } else if (event instanceof NodeLifecycle.Started && cluster.isReplica(node)) {
-            up.set(node);
+            starts[node] = ++lastStart;
         } else if (event instanceof NodeLifecycle.Crashed && cluster.isReplica(node)) {
-            up.clear(node);
+            starts[node] = DOWN;
+            deletions.clear(node);
             for (int key = 0; key < keys.size(); key++) {
-                release(key, newestByKey[key], node, timeNanos);
+                if (watchedByKey[key] == node) {
+                    finishWrites(key, false, timeNanos);
+                }
             }
         }
     }
@@ -104,14 +117,13 @@ final class WriteSpreadMeasure implements SpreadMeasure {
         while (keys.size() <= number) {
             keys.add(new Key());
         }
-        if (number >= newestByKey.length) {
-            newestByKey = Arrays.copyOf(newestByKey, 2 * number + 1);
+        if (number >= watchedByKey.length) {
+            watchedByKey = Arrays.copyOf(watchedByKey, 2 * number + 1);
         }
         return number;
     }
 
-    private void begin(int number, Version version, long timeNanos) {
-        Key key = keys.get(number);
+    private void begin(Key key, Version version, long timeNanos) {
         boolean isMeasured =
                 window.test(timeNanos) && version.compareTo(key.untracked) > 0 && !key.pending.containsKey(version);
         writesSinceSample += isMeasured ? 1 : 0;
@@ -119,52 +131,51 @@ final class WriteSpreadMeasure implements SpreadMeasure {
             key.untrack(version);
             return;
         }
-        Map.Entry<Version, Write> newer = key.pending.higherEntry(version);
-        BitSet missing = newer == null ? up : newer.getValue().missing;
-        Write write = new Write(version, timeNanos, writesSinceSample, (BitSet) missing.clone());
-        write.older = newestUpTo(number, version);
-        key.pending.put(version, write);
-        linkSuccessor(number, version, write);
+        Map.Entry<Version, Write> successor = key.pending.higherEntry(version);
+        long awaitedStart = successor == null ? lastStart : successor.getValue().lastStart;
+        key.pending.put(version, new Write(version, timeNanos, writesSinceSample, awaitedStart));
+        if (key.cached == null && key.pending.size() >= MIN_CACHED_WRITES) {
+            key.cached = new Version[starts.length];
+            Arrays.fill(key.cached, OLDEST);
+        }
         writesSinceSample = 0;
         unfinished++;
     }
 
-    /** Stops waiting for a replica to store a write and the older ones of its key. */
-    private void release(int key, @Nullable Write newest, int node, long timeNanos) {
-        for (Write write = newest; write != null && write.missing.get(node); write = write.older) {
-            write.missing.clear(node);
-            if (write.missing.isEmpty()) {
-                times.add(SpreadTimes.rounded(timeNanos - write.startNanos), up.get(node), write.weight);
-                keys.get(key).pending.remove(write.version);
-                keys.get(key).untrack(write.version);
-                linkSuccessor(key, write.version, write.older);
-                unfinished--;
-                lastFinishNanos = timeNanos;
+    /** Ends the writes of a key that no replica lacks, and watches a replica that lacks the next. */
+    private void finishWrites(int number, boolean isStored, long timeNanos) {
+        Key key = keys.get(number);
+        while (!key.pending.isEmpty()) {
+            Write write = key.pending.firstEntry().getValue();
+            for (int node = watchedByKey[number]; node < starts.length; node++) {
+                if (starts[node] <= write.lastStart && lacks(node, number, write.version, key.cached)) {
+                    watchedByKey[number] = node;
+                    return;
+                }
             }
+            watchedByKey[number] = 0;
+            times.add(SpreadTimes.rounded(timeNanos - write.startNanos), isStored, write.weight);
+            key.pending.remove(write.version);
+            key.untrack(write.version);
+            unfinished--;
+            lastFinishNanos = timeNanos;
         }
+        key.cached = null;
     }
 
-    /** Returns the newest pending write that is not newer than a version. */
-    private @Nullable Write newestUpTo(int key, Version version) {
-        Write write = newestByKey[key];
-        for (int step = 0; step < MAX_LINEAR_STEPS; step++) {
-            if (write == null || write.version.compareTo(version) <= 0) {
-                return write;
-            }
-            write = write.older;
+    private boolean lacks(int node, int key, Version version, Version @Nullable [] cached) {
+        if (cached != null && cached[node].compareTo(version) >= 0) {
+            return false;
         }
-        Map.Entry<Version, Write> floor = keys.get(key).pending.floorEntry(version);
-        return floor == null ? null : floor.getValue();
+        Version held = newer(newer(OLDEST, values.get(node, key)), deletions.get(node, key));
+        if (cached != null) {
+            cached[node] = held;
+        }
+        return held.compareTo(version) < 0;
     }
 
-    /** Sets the link that leads from the newer pending writes to those up to a version. */
-    private void linkSuccessor(int key, Version version, @Nullable Write target) {
-        Map.Entry<Version, Write> successor = keys.get(key).pending.higherEntry(version);
-        if (successor == null) {
-            newestByKey[key] = target;
-        } else {
-            successor.getValue().older = target;
-        }
+    private static Version newer(Version one, @Nullable Version other) {
+        return other != null && other.compareTo(one) > 0 ? other : one;
     }
 
     private SpreadTimes timesAt(long endNanos) {
