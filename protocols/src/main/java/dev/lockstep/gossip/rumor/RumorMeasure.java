@@ -36,6 +36,12 @@ final class RumorMeasure implements SpreadMeasure {
     /** The copies that each node has sent of a rumor that was always hot. The hot rumors share the copies of a message equally. */
     private final double[] copiesPerRumor;
 
+    /** The number of rumors that are hot at some node. */
+    private int liveRumors;
+
+    /** The messages with a copy of every live rumor. Counting them in {@link #copiesPerRumor} would cost two cache misses each. */
+    private long fullMessages;
+
     RumorMeasure(RumorOptions options, Cluster cluster) {
         this.options = options;
         this.members = cluster.replicas();
@@ -51,9 +57,12 @@ final class RumorMeasure implements SpreadMeasure {
         } else if (event instanceof NodeLifecycle.Started && node < members) {
             down.clear(node);
         } else if (event instanceof RumorEvent.Told sent) {
-            copiesPerRumor[node] += sent.rumors() / (double) Math.max(1, interests[node]);
+            if (sent.rumors() == liveRumors) {
+                fullMessages++;
+            } else {
+                copiesPerRumor[node] += sent.rumors() / (double) Math.max(1, interests[node]);
+            }
         } else if (event instanceof RumorEvent.Delivered delivered) {
-
             Spread spread = rumors.get(delivered.rumor());
             if (spread == null) {
                 spread = new Spread(timeNanos, delivered.cycle());
@@ -146,7 +155,10 @@ final class RumorMeasure implements SpreadMeasure {
 
         private long lastChangeNanos;
 
-        /** The sum of {@link #copiesPerRumor} at each loss of interest, minus that at each delivery. */
+        /**
+         * The sum of {@link #copiesPerRumor} at each loss of interest, minus that at each delivery, plus {@link #fullMessages}
+         * when the rumor died out, minus that when it became live.
+         */
         private double copiesBalance;
 
         Spread(long firstNanos, long firstCycle) {
@@ -171,8 +183,12 @@ final class RumorMeasure implements SpreadMeasure {
             }
             BitSet nodes = hotAt == null ? new BitSet() : hotAt;
             nodes.set(node, isHot);
-            hotAt = nodes.isEmpty() ? null : nodes;
             int change = isHot ? 1 : -1;
+            if (hotAt == null || nodes.isEmpty()) {
+                liveRumors += change;
+                copiesBalance -= change * (double) fullMessages;
+            }
+            hotAt = nodes.isEmpty() ? null : nodes;
             interests[node] += change;
             interested += change;
             copiesBalance -= change * copiesPerRumor[node];
@@ -183,7 +199,7 @@ final class RumorMeasure implements SpreadMeasure {
             double open = hotAt == null
                     ? 0
                     : hotAt.stream().mapToDouble(node -> copiesPerRumor[node]).sum();
-            return Math.max(0, copiesBalance + open);
+            return Math.max(0, copiesBalance + open + (hotAt == null ? 0 : fullMessages));
         }
 
         long extinctionNanos() {
