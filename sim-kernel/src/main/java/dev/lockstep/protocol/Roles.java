@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.ProtocolEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +25,17 @@ public interface Roles extends Observer {
         }
 
         @Override
+        public List<Class<? extends ProtocolEvent>> interests() {
+            return List.of();
+        }
+
+        @Override
         public boolean isDeferrable() {
             return true;
         }
 
         @Override
-        public void observe(long timeNanos, int node, dev.lockstep.node.ProtocolEvent event) {}
+        public void observe(long timeNanos, int node, ProtocolEvent event) {}
     };
 
     /** Returns the names of the protocol's roles. */

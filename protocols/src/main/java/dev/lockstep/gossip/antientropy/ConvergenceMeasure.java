@@ -2,9 +2,11 @@ package dev.lockstep.gossip.antientropy;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import java.util.List;
 
 /** Measures whether the live replicas have converged and the last time at which they differed. */
 final class ConvergenceMeasure implements Measure {
@@ -14,6 +16,11 @@ final class ConvergenceMeasure implements Measure {
 
     ConvergenceMeasure(Cluster cluster) {
         replicas = new EqualReplicas(cluster);
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(AntiEntropyEvent.DigestChanged.class, NodeLifecycle.Crashed.class);
     }
 
     @Override
