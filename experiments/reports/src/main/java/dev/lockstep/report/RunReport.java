@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Ordering;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NumberFormats;
 import dev.lockstep.measure.Access;
@@ -408,9 +409,9 @@ public final class RunReport {
 
     /** Returns all replicas if there are few, otherwise those with the highest CPU utilization, ordered by id. */
     static List<NodeUse> busiest(List<NodeUse> nodes) {
-        return nodes.stream()
-                .sorted(Comparator.comparingDouble(NodeUse::cpu).reversed().thenComparingInt(NodeUse::node))
-                .limit(MAX_NODE_ROWS)
+        Comparator<NodeUse> busiestFirst =
+                Comparator.comparingDouble(NodeUse::cpu).reversed().thenComparingInt(NodeUse::node);
+        return Ordering.from(busiestFirst).leastOf(nodes, MAX_NODE_ROWS).stream()
                 .sorted(Comparator.comparingInt(NodeUse::node))
                 .toList();
     }
