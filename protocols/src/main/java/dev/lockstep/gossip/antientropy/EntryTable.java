@@ -141,9 +141,14 @@ final class EntryTable {
         blockBits = Math.min(MAX_BLOCK_BITS, bucketBits - MIN_BUCKET_BITS);
         ends = new int[1 << bucketBits];
         blocks = emptyBlocks(ends.length >>> blockBits);
-        for (Entry entry : entries) {
-            int bucket = bucketOf(entry.keyHash());
-            insert(bucket, ends[bucket], entry);
+        entries.forEach(entry -> ends[bucketOf(entry.keyHash())]++);
+        for (int bucket = 0; bucket < ends.length; bucket++) {
+            ends[bucket] += start(bucket);
+        }
+        for (int block = 0, from = 0; block < blocks.length; block++) {
+            int to = from + ends[lastOfBlock(block << blockBits)];
+            blocks[block] = entries.subList(from, to).toArray(EMPTY);
+            from = to;
         }
     }
 

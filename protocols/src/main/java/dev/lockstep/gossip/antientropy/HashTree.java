@@ -64,15 +64,17 @@ final class HashTree {
         return isUsed(index) ? leaves[index >>> BITS][position(index)] : 0;
     }
 
-    /** Copies the hashes of {@link #FAN_OUT} tree nodes, starting with the given one. */
+    /** Copies the hashes of a first child and its siblings into a range that contains only zeros. */
     void copySiblings(int level, int firstIndex, long[] into, int offset) {
         long[] hashes = level < depth ? levels[level] : denseLeaves;
         if (hashes.length > 0) {
             System.arraycopy(hashes, firstIndex, into, offset, FAN_OUT);
             return;
         }
-        for (int i = 0; i < FAN_OUT; i++) {
-            into[offset + i] = hash(level, firstIndex + i);
+        int used = usedLeaves[firstIndex >>> BITS];
+        for (long hash : leaves[firstIndex >>> BITS]) {
+            into[offset + Integer.numberOfTrailingZeros(used)] = hash;
+            used &= used - 1;
         }
     }
 

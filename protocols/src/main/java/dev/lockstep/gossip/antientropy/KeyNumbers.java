@@ -28,7 +28,9 @@ final class KeyNumbers {
     int find(String key) {
         if (key != lastKey) {
             lastKey = key;
-            lastNumber = slots[slotOf(key)];
+            // a workload reuses its strings, so most keys are found without computing a prefix
+            int first = slots[firstSlotOf(key)];
+            lastNumber = first != ABSENT && keys[first] == key ? first : slots[slotOf(key)];
         }
         return lastNumber;
     }
@@ -67,11 +69,15 @@ final class KeyNumbers {
 
     private int slotOf(String key) {
         long prefix = KeyPrefix.of(key);
-        int slot = (int) Mix.mix64(key.hashCode()) & (slots.length - 1);
+        int slot = firstSlotOf(key);
         while (slots[slot] != ABSENT && !matches(slot, key, prefix)) {
             slot = (slot + 1) & (slots.length - 1);
         }
         return slot;
+    }
+
+    private int firstSlotOf(String key) {
+        return (int) Mix.mix64(key.hashCode()) & (slots.length - 1);
     }
 
     private boolean matches(int slot, String key, long prefix) {
