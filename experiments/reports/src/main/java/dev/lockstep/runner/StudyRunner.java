@@ -1,6 +1,7 @@
 package dev.lockstep.runner;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.execution.CompilerDirectives;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.runlog.RunLog;
@@ -34,7 +35,8 @@ public final class StudyRunner {
 
     private Outcome run() {
         RunLog log = new RunLog(plan.rows()).savingTo(entry.capsules(plan)).reportingTo(entry.begin(plan), plan.runs());
-        Outcome outcome = entry.execute(() -> task.run(log, entry), task::stop);
+        Outcome outcome = CompilerDirectives.ofJvm()
+                .duringStudy(plan.runs(), () -> entry.execute(() -> task.run(log, entry), task::stop));
         List<Scenario> scenarios = plan.rows().stream().map(Cell::scenario).toList();
         outcome.summary().setUp(plan.setUp()).notes(SweepLines.differences(scenarios));
         log.saved().stream()

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.JMException;
@@ -33,8 +34,11 @@ public final class CompilerDirectives {
     /** A run with more events recovers the cost of full inlining, whose code is about a tenth faster. */
     static final long MAX_EVENTS = 40_000_000;
 
-    /** The length of a run is extrapolated from at least this many events. Little has been optimized by then. */
+    /** The length of a run is extrapolated from at least this many events, or from half of it. Little has been optimized by then. */
     static final long SAMPLE_EVENTS = 1 << 14;
+
+    /** The number of runs that is assumed for a search, which cannot know it in advance. */
+    private static final int RUNS_OF_SEARCH = 20;
 
     /** The methods through which one layer calls another, and large or rare ones within a layer, as patterns below {@code dev/lockstep/}. */
     private static final String BOUNDARIES = """
@@ -42,8 +46,8 @@ public final class CompilerDirectives {
             *.send* *.emit *.setTimer *.sync *.transmit* *.carry *.pass *.sample* *.operation *.invoke*
             kernel/queue/EventQueue.add  kernel/queue/SortedRun.fill kernel/Prefetcher.*
             *.receive *.timeout *.on* *.advance *.apply *.execute* *.respond* *.append *.commitTo *.slice *.store
-            *.propose *.isMajority *.checkState *.contentHash
-            *.publish *.observe *.follow* *.checkEvent *.complete* *.ended *.record *.step *.update *.explains*
+            *.propose *.isMajority *.check* *.draw* *.contentHash
+            *.publish *.observe *.follow* *.complete* *.ended *.record *.step *.update *.explains*
             raft/measures/RaftMilestones.* *.put *.take* *.grow *.resize *.setSlow *.getSlow
             """;
 
@@ -61,6 +65,9 @@ public final class CompilerDirectives {
     private final Commands commands;
     private volatile boolean isDecided;
     private boolean areInstalled;
+
+    /** The number of runs in the studies that are in progress. */
+    private volatile long studyRuns;
 
     /** Executes diagnostic commands. */
     @FunctionalInterface
@@ -82,12 +89,35 @@ public final class CompilerDirectives {
         return !"false".equalsIgnoreCase(property) && jvmOptions.stream().noneMatch(COMPILER_OPTION.asMatchPredicate());
     }
 
-    /** Installs the directives if a simulation, which has dispatched this many events so far, is going to be long, but not very long. */
+    /**
+     * Executes a study, whose runs count as one long run. The directives end with it.
+     *
+     * @param runs the number of its runs, or 0 if that is unknown
+     */
+    public <T> T duringStudy(int runs, Supplier<T> study) {
+        int assumed = runs == 0 ? RUNS_OF_SEARCH : runs;
+        addStudyRuns(assumed);
+        try {
+            return study.get();
+        } finally {
+            addStudyRuns(-assumed);
+        }
+    }
+
+    private synchronized void addStudyRuns(int runs) {
+        studyRuns += runs;
+        if (studyRuns == 0 && areInstalled) {
+            remove();
+            isDecided = false;
+        }
+    }
+
+    /** Installs the directives if a simulation with this many events so far, or its study, is going to be long, but not very long. */
     public void installIfLong(long events, long nowNanos, long endNanos) {
-        if (isDecided || events < SAMPLE_EVENTS) {
+        if (isDecided || (events < SAMPLE_EVENTS && nowNanos < endNanos / 2)) {
             return;
         }
-        double projectedEvents = (double) events * endNanos / Math.max(1, nowNanos);
+        double projectedEvents = (double) events * endNanos / Math.max(1, nowNanos) * Math.max(1, studyRuns);
         if (projectedEvents >= LONG_RUN_EVENTS && projectedEvents <= MAX_EVENTS) {
             install();
         }
@@ -100,12 +130,16 @@ public final class CompilerDirectives {
     public synchronized void disable() {
         isDecided = true;
         if (areInstalled) {
-            areInstalled = false;
-            try {
-                commands.execute("compilerDirectivesRemove");
-            } catch (JMException | RuntimeException unavailable) {
-                // they affect only speed
-            }
+            remove();
+        }
+    }
+
+    private void remove() {
+        areInstalled = false;
+        try {
+            commands.execute("compilerDirectivesRemove");
+        } catch (JMException | RuntimeException unavailable) {
+            // they affect only speed
         }
     }
 

@@ -8,6 +8,7 @@ import dev.lockstep.realtime.DiagnosticCommands;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.management.JMException;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,29 @@ class CompilerDirectivesTest {
 
         unavailable.installIfLong(LONG_RUN_EVENTS / 10, 9, 100);
         assertThat(files).hasSize(1);
+    }
+
+    @Test
+    void aStudyOfManyShortRunsHasThemOnlyWhileItLasts() {
+        List<String> operations = new ArrayList<>();
+        CompilerDirectives directives = new CompilerDirectives(() -> true, (operation, arguments) -> {
+            operations.add(operation);
+            return "1 compiler directives added";
+        });
+        Supplier<List<String>> runsOf2000Events = () -> {
+            operations.clear();
+            directives.installIfLong(1_000, 50, 100);
+            return List.copyOf(operations);
+        };
+
+        assertThat(directives.duringStudy(499, runsOf2000Events)).isEmpty();
+        for (int study = 0; study < 2; study++) {
+            assertThat(directives.duringStudy(500, runsOf2000Events)).containsExactly("compilerDirectivesAdd");
+            assertThat(operations).endsWith("compilerDirectivesRemove");
+        }
+        assertThat(runsOf2000Events.get()).isEmpty();
+        directives.disable();
+        assertThat(directives.duringStudy(500, runsOf2000Events)).isEmpty();
     }
 
     @Test
