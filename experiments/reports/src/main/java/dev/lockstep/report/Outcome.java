@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
@@ -46,7 +47,7 @@ public final class Outcome {
 
     private final Summary summary = new Summary();
     private final String title;
-    private final Report details;
+    private final Supplier<Report> details;
     private final Map<String, Object> fields = new LinkedHashMap<>();
     private final SortedSet<Integer> revisions = new TreeSet<>();
     private Supplier<?> json = Map::of;
@@ -60,8 +61,13 @@ public final class Outcome {
 
     /** Creates an outcome whose page has this title. The details must not repeat the summary. */
     Outcome(String title, Report details) {
+        this(title, () -> details);
+    }
+
+    /** Creates an outcome whose details are assembled only if they are shown. */
+    Outcome(String title, Supplier<Report> details) {
         this.title = title;
-        this.details = details;
+        this.details = Suppliers.memoize(details::get);
     }
 
     /** Returns the summary, to which a study adds its answer. A verdict of the tone {@link Tone#BAD} fails the study. */
@@ -70,7 +76,7 @@ public final class Outcome {
     }
 
     Report details() {
-        return details;
+        return details.get();
     }
 
     /** Adds a verdict that keeps the result from being established, without failing it. */
@@ -213,7 +219,7 @@ public final class Outcome {
     public void print(PrintStream out, Layout layout, String more) {
         List<String> lines = new ArrayList<>(summary.lines(layout, more));
         if (layout == Layout.LEADING) {
-            for (List<String> part : List.of(summary.rest(), details.lines(), new RunLogReport(log).details())) {
+            for (List<String> part : List.of(summary.rest(), details().lines(), new RunLogReport(log).details())) {
                 lines.add("");
                 lines.addAll(part);
             }
@@ -240,8 +246,8 @@ public final class Outcome {
     /** Returns the page, without its provenance; {@code command} reproduces it. */
     public Page page(String command) {
         List<Section> checks = new RunLogReport(log).section().stream().toList();
-        return details.page(
-                title, String.join("\n", summary.setUpLines(Layout.LEADING)), summary.blocks(), checks, command);
+        return details()
+                .page(title, String.join("\n", summary.setUpLines(Layout.LEADING)), summary.blocks(), checks, command);
     }
 
     public SortedSet<Integer> revisions() {

@@ -33,7 +33,7 @@ final class Report {
 
     private final List<String> text = new ArrayList<>();
     private final List<Supplier<List<? extends Block>>> highlights = new ArrayList<>();
-    private final List<Block> closing = new ArrayList<>();
+    private final List<Supplier<List<? extends Block>>> closing = new ArrayList<>();
 
     /** Suppliers, so that text output does not compute charts. */
     private final Map<String, List<Supplier<List<? extends Block>>>> sections = new LinkedHashMap<>();
@@ -123,15 +123,14 @@ final class Report {
      */
     Report cost(Facts facts) {
         if (!facts.items().isEmpty()) {
-            closing.add(facts);
+            closing.add(() -> List.of(facts));
         }
         return textOnly(facts);
     }
 
     /** Ends the page with the scenario, after a sentence that introduces it. */
     Report scenario(String introduction, Scenario scenario) {
-        closing.add(new Prose(introduction));
-        closing.add(ScenarioBlock.of(scenario));
+        closing.add(() -> List.of(new Prose(introduction), ScenarioBlock.of(scenario)));
         return this;
     }
 
@@ -171,7 +170,7 @@ final class Report {
             }
         });
         all.addAll(appended);
-        List<Block> last = new ArrayList<>(closing);
+        List<Block> last = built(closing);
         last.add(0, new Preformatted("sh", command));
         all.add(new Section(REPRODUCTION, last));
         return new Page(title, subtitle.strip(), all);

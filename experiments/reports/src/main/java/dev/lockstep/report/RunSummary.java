@@ -38,13 +38,20 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
     @Override
     public Outcome content() {
         MetricRegistry metrics = scenario == null ? MetricRegistry.common() : MetricRegistry.of(scenario);
-        Report report = new Report(Report.RESULT, RunReport.AVAILABILITY, "Latency");
-        Outcome outcome = new Outcome(result.scenario(), report).fingerprint(result.fingerprint());
         Timeline timeline = new Timeline(result);
+        Outcome outcome =
+                new Outcome(result.scenario(), () -> report(metrics, timeline)).fingerprint(result.fingerprint());
         if (result.held()) {
             addAnswer(outcome.summary(), metrics, timeline);
         } else {
             outcome.summary().textOnly(outcomes(result));
+        }
+        return scenario == null ? outcome : outcome.fields(Map.of("notes", NoteText.of(scenario, result)));
+    }
+
+    private Report report(MetricRegistry metrics, Timeline timeline) {
+        Report report = new Report(Report.RESULT, RunReport.AVAILABILITY, "Latency");
+        if (!result.held()) {
             report.textOnly(facts(result))
                     .gap()
                     .textOnly(
@@ -59,10 +66,9 @@ public record RunSummary(@Nullable Scenario scenario, RunResult result, RunDetai
                 .charts(() -> service.isEmpty() ? List.of() : List.of(new Facts(service)));
         RunReport.addDetails(report, result, details, metrics);
         if (scenario != null) {
-            outcome.fields(Map.of("notes", NoteText.of(scenario, result)));
             report.scenario("This scenario and seed reproduce the fingerprint " + result.fingerprint() + ":", scenario);
         }
-        return outcome;
+        return report;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
     private static final String LEADER_LATENCY = "leaderLatency";
     private static final String LEADER_THROUGHPUT = "leaderThroughput";
+    private static final Pattern PARTIAL_LATENCY = Pattern.compile("^(steady|read|write)Latency");
 
     /** Latencies that differ by more than this factor are on different sides of a cliff. */
     private static final double CLIFF_RATIO = 2;
@@ -126,11 +128,10 @@ record IntervalRisks(List<String> causes, Map<String, Double> cliffMillis) {
     }
 
     Measured mark(String name, Measured value) {
+        String overall =
+                name.contains("Latency") ? PARTIAL_LATENCY.matcher(name).replaceFirst("latency") : name;
         return new Measured(
-                value.value(),
-                value.isLowerBound(),
-                cliffMillis.getOrDefault(name.replaceFirst("^(steady|read|write)Latency", "latency"), 0.0),
-                dependsOnLeader(name));
+                value.value(), value.isLowerBound(), cliffMillis.getOrDefault(overall, 0.0), dependsOnLeader(name));
     }
 
     private boolean dependsOnLeader(String metric) {

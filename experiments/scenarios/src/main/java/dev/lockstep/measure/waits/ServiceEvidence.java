@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public final class ServiceEvidence {
 
     private static final double REQUIRED_FRACTION = 0.99;
     private static final long SECOND_NANOS = 1_000_000_000;
-    private static final long MIN_FIFTH_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 5;
+    private static final long MIN_LIMIT_NANOS = ProgressLimits.MIN_LIMIT.toNanos();
 
     private final GroupNodes nodes;
     private final ProgressLimits limits;
@@ -205,12 +206,9 @@ public final class ServiceEvidence {
         return client(operation.client).quorum.read(nowNanos) - operation.quorumClockNanos;
     }
 
+    /** Deriving the limit costs a short run as much as many events, so it is read only for long waits. */
     private boolean exceedsLimit(long nanos) {
-        return nanos > MIN_FIFTH_NANOS && nanos > limits.limit().toNanos();
-    }
-
-    private long fifthNanos() {
-        return limits.limit().toNanos() / 5;
+        return nanos > MIN_LIMIT_NANOS && nanos > limits.limit().toNanos();
     }
 
     private void miss(long nowNanos, AwaitedOperation operation) {
@@ -223,18 +221,19 @@ public final class ServiceEvidence {
 
     /** Evaluates the condition at the end of the run. */
     public void finish(long endNanos) {
-        long tailNanos = Math.min(fifthNanos(), endNanos / 2);
+        LongPredicate isLong = nanos -> nanos > endNanos / 2 || exceedsLimit(5 * nanos);
         group.advanceIfPending(endNanos);
         for (Client client : clients) {
             client.gap.advanceIfPending(endNanos);
-            if (client.gap.sinceNanos != NEVER && client.gap.untilNanos - client.gap.sinceNanos > tailNanos) {
+            if (client.gap.sinceNanos != NEVER && isLong.test(client.gap.untilNanos - client.gap.sinceNanos)) {
                 client.gap.report("before the run ended");
             }
         }
         starvation
                 .waits()
                 .operations()
-                .filter(open -> open.isEvidence && age(endNanos, open) > Math.max(tailNanos, slowestNanos))
+                .filter(open ->
+                        open.isEvidence && age(endNanos, open) > slowestNanos && isLong.test(age(endNanos, open)))
                 .forEach(open -> miss(endNanos, open));
         if (missed.size() > allowedMisses()) {
             // only now, because the load of most runs is measured in a repeat
@@ -377,9 +376,9 @@ public final class ServiceEvidence {
             long elapsedNanos = clock.read(nowNanos) - readingNanos;
             readingNanos += elapsedNanos;
             untilNanos = nowNanos;
-            countedNanos += pending > 0 || elapsedNanos <= MIN_FIFTH_NANOS
-                    ? elapsedNanos
-                    : Math.min(elapsedNanos, fifthNanos());
+            countedNanos += pending == 0 && exceedsLimit(5 * elapsedNanos)
+                    ? limits.limit().toNanos() / 5
+                    : elapsedNanos;
             if (undecided == null && exceedsLimit(countedNanos)) {
                 report("for over " + DurationText.format(limits.limit()) + " in which " + condition);
             }
