@@ -40,12 +40,12 @@ final class InOrderTransport implements Transport {
      */
     private static final long EXPIRY_NANOS = 1_000_000_000;
 
-    private final LinkPipeline pipeline;
-    private final RetransmissionTiming timing;
+    final LinkPipeline pipeline;
+    final RetransmissionTiming timing;
     private final PairTable lastArrival = new PairTable();
 
     /** The streams in loss recovery. */
-    private final StreamTable<LossRecovery> recoveries = new StreamTable<>();
+    final StreamTable<HeldStream> streams = new StreamTable<>();
 
     private BiConsumer<Integer, Integer> breakListener = (from, to) -> {};
 
@@ -84,21 +84,30 @@ final class InOrderTransport implements Transport {
 
     /** Takes over a message that {@link #pass} has held. */
     void recover(Postponed message, Flight passed) {
-        recoveryOf(passed.from(), passed.to()).add(message, passed);
+        int from = passed.from();
+        int to = passed.to();
+        HeldStream stream = streams.get(from, to);
+        if (stream == null) {
+            stream = new LossRecovery(this, from, to, lastArrival.hold(from, to));
+            streams.put(from, to, stream);
+        }
+        stream.add(message, passed);
     }
 
     @Override
     public void disconnect(int node) {
         lastArrival.forget(node);
-        for (LossRecovery recovery : recoveries.involving(node)) {
+        for (HeldStream stream : streams.involving(node)) {
+            LossRecovery recovery = stream.recovery();
             recovery.end(recovery.to() == node ? DropReason.RECEIVER_DOWN : null);
-            recoveries.remove(recovery.from(), recovery.to());
+            streams.remove(recovery.from(), recovery.to());
         }
     }
 
     @Override
     public boolean reset(int node, int peer) {
-        List<LossRecovery> affected = recoveries.involving(node).stream()
+        List<LossRecovery> affected = streams.involving(node).stream()
+                .map(HeldStream::recovery)
                 .filter(stream -> (stream.from() == node && (peer < 0 || stream.to() == peer))
                         || (stream.to() == node && (peer < 0 || stream.from() == peer)))
                 .toList();
@@ -118,7 +127,7 @@ final class InOrderTransport implements Transport {
 
     /** Ends a stream's loss recovery once no message is missing. */
     void endRecovery(LossRecovery recovery) {
-        recoveries.remove(recovery.from(), recovery.to());
+        streams.remove(recovery.from(), recovery.to());
         lastArrival.release(recovery.from(), recovery.to(), recovery.lastArrivalNanos());
     }
 
@@ -130,19 +139,10 @@ final class InOrderTransport implements Transport {
     }
 
     private void end(int from, int to) {
-        LossRecovery recovery = recoveries.remove(from, to);
-        if (recovery != null) {
-            recovery.end(null);
+        HeldStream stream = streams.remove(from, to);
+        if (stream != null) {
+            stream.recovery().end(null);
         }
         lastArrival.release(from, to, PairTable.NONE);
-    }
-
-    private LossRecovery recoveryOf(int from, int to) {
-        LossRecovery recovery = recoveries.get(from, to);
-        if (recovery == null) {
-            recovery = new LossRecovery(this, pipeline, timing, from, to, lastArrival.hold(from, to));
-            recoveries.put(from, to, recovery);
-        }
-        return recovery;
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Postponed;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -10,14 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The loss recovery of one directed stream, from the first loss until all sent messages have arrived.
  * {@link InOrderTransport} describes the rules. Each transmission sees the link's state at its own send time.
  */
-final class LossRecovery {
+final class LossRecovery implements HeldStream {
 
     /** In a partition of a large cluster, very many streams hold a few messages each. */
     private static final int INITIAL_CAPACITY = 3;
 
     private final InOrderTransport transport;
-    private final LinkPipeline pipeline;
-    private final RetransmissionTiming timing;
     private final int from;
     private final int to;
     private final long ackDelayNanos;
@@ -28,7 +27,6 @@ final class LossRecovery {
     /** The messages that were lost or have not been sent yet. */
     private final Queue<Segment> missing = new ArrayDeque<>(INITIAL_CAPACITY);
 
-    private @Nullable Flight flight;
     private long lastArrivalNanos;
     private long transmissions;
 
@@ -61,19 +59,11 @@ final class LossRecovery {
      *
      * @param lastArrivalNanos the arrival time of the message before the lost one, or {@link PairTable#NONE}
      */
-    LossRecovery(
-            InOrderTransport transport,
-            LinkPipeline pipeline,
-            RetransmissionTiming timing,
-            int from,
-            int to,
-            long lastArrivalNanos) {
+    LossRecovery(InOrderTransport transport, int from, int to, long lastArrivalNanos) {
         this.transport = transport;
-        this.pipeline = pipeline;
-        this.timing = timing;
         this.from = from;
         this.to = to;
-        this.ackDelayNanos = timing.ackDelayNanos(from, to);
+        this.ackDelayNanos = transport.timing.ackDelayNanos(from, to);
         this.lastArrivalNanos = lastArrivalNanos;
     }
 
@@ -89,8 +79,13 @@ final class LossRecovery {
         return lastArrivalNanos;
     }
 
-    /** Adds a message after its first pass through the link stages. */
-    void add(Postponed message, Flight passed) {
+    @Override
+    public LossRecovery recovery() {
+        return this;
+    }
+
+    @Override
+    public void add(Postponed message, Flight passed) {
         boolean begins = inOrder.isEmpty();
         Segment segment = new Segment(message, passed.sentNanos());
         inOrder.add(segment);
@@ -117,14 +112,10 @@ final class LossRecovery {
         if (segment.message instanceof WindowedStream.Packet packet) {
             packet.lost(isTimedOut, nowNanos);
         }
-        Flight retransmission = flight;
-        if (retransmission == null) {
-            retransmission = new Flight(segment.message);
-            flight = retransmission;
-        }
+        Flight retransmission = new Flight(segment.message);
         retransmission.begin(segment.message);
         retransmission.attempt(segment.transmissions, Math.max(nowNanos, segment.sentNanos));
-        pipeline.pass(retransmission);
+        transport.pipeline.pass(retransmission);
         recordOutcome(segment, retransmission);
     }
 
@@ -194,7 +185,7 @@ final class LossRecovery {
 
     /** Returns whether a bandwidth limit delays the next retransmission. If so, the acknowledgement is handled again later. */
     private boolean awaitsLimit(long sequenceNumber, long nowNanos) {
-        RateLimits limits = pipeline.limits();
+        RateLimits limits = transport.limits();
         if (limits.isEmpty()) {
             return false;
         }
@@ -214,7 +205,14 @@ final class LossRecovery {
 
     private void scheduleTimeout() {
         long atNanos = timeoutNanos();
-        inOrder.element().message.act(atNanos, () -> handleTimeout(atNanos));
+        Postponed oldest = inOrder.element().message;
+        if (isTimedOut && scheduledAck == 0 && inOrder.stream().allMatch(segment -> segment.isCutOff(atNanos))) {
+            Stalled stalled = new Stalled(this, atNanos);
+            transport.streams.put(from, to, stalled);
+            oldest.act(atNanos, stalled);
+        } else {
+            oldest.act(atNanos, () -> handleTimeout(atNanos));
+        }
     }
 
     /**
@@ -224,7 +222,7 @@ final class LossRecovery {
     private long timeoutNanos() {
         long lastAckNanos = lastArrivalNanos == PairTable.NONE ? 0 : lastArrivalNanos + ackDelayNanos;
         return Math.max(inOrder.element().sentNanos, Math.max(lastAckNanos, pacedUntilNanos))
-                + timing.timeoutNanos(from, to, timeouts);
+                + transport.timing.timeoutNanos(from, to, timeouts);
     }
 
     private void handleTimeout(long nowNanos) {
@@ -232,7 +230,7 @@ final class LossRecovery {
             return;
         }
         if (timeoutNanos() <= nowNanos) {
-            if (timeouts == timing.attempts()) {
+            if (timeouts == transport.timing.attempts()) {
                 transport.breakConnection(this);
                 return;
             }
@@ -244,6 +242,76 @@ final class LossRecovery {
         }
         if (!inOrder.isEmpty()) {
             scheduleTimeout();
+        }
+    }
+
+    /**
+     * The compact form of a recovery between two timeouts, while a partition has dropped all its transmissions. A
+     * partition stalls a quadratic number of streams, so each stores only one reference per message, and is its own timer.
+     *
+     * <p>Nothing is sent or acknowledged before the timer expires. The sequence numbers, and the send times of all but the
+     * oldest message, are therefore below all that they will be compared with, and need not be stored.
+     */
+    static final class Stalled implements HeldStream, Runnable {
+        private final InOrderTransport transport;
+        private final int to;
+        private final int timeouts;
+        private final long lastArrivalNanos;
+        private final long sentNanos;
+        private final long timerNanos;
+        private Postponed[] originals;
+        private int size;
+        private int sentBeforeTimeout;
+        private @Nullable LossRecovery restored;
+
+        private Stalled(LossRecovery recovery, long timerNanos) {
+            this.transport = recovery.transport;
+            this.to = recovery.to;
+            this.timeouts = recovery.timeouts;
+            this.lastArrivalNanos = recovery.lastArrivalNanos;
+            this.sentNanos = recovery.inOrder.element().sentNanos;
+            this.timerNanos = timerNanos;
+            this.originals = new Postponed[recovery.inOrder.size()];
+            for (Segment segment : recovery.inOrder) {
+                originals[size++] = segment.message.original();
+                sentBeforeTimeout += segment.transmissions > 0 ? 1 : 0;
+            }
+        }
+
+        @Override
+        public void add(Postponed message, Flight passed) {
+            if (restored != null || passed.sentNanos() > timerNanos) {
+                recovery().add(message, passed);
+            } else {
+                originals = size < originals.length ? originals : Arrays.copyOf(originals, 2 * size);
+                originals[size++] = message.original();
+            }
+        }
+
+        @Override
+        public LossRecovery recovery() {
+            if (restored == null) {
+                restored = new LossRecovery(transport, originals[0].from(), to, lastArrivalNanos);
+                restored.timeouts = timeouts;
+                restored.isTimedOut = true;
+                restored.transmissions = sentBeforeTimeout + timeouts;
+                restored.lastLost = restored.transmissions;
+                for (int i = 0; i < size; i++) {
+                    Segment segment = new Segment(originals[i].copyTo(to), sentNanos);
+                    if (i < sentBeforeTimeout) {
+                        segment.transmissions = i == 0 ? 1 + timeouts : 1;
+                        segment.reason = DropReason.PARTITION;
+                    }
+                    restored.inOrder.add(segment);
+                    restored.missing.add(segment);
+                }
+            }
+            return restored;
+        }
+
+        @Override
+        public void run() {
+            recovery().handleTimeout(timerNanos);
         }
     }
 }

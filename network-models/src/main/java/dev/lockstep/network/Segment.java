@@ -37,6 +37,11 @@ final class Segment {
         return arrivalNanos == MISSING;
     }
 
+    /** Returns whether the message is ready by this time, and either has not been sent or was dropped by a partition. */
+    boolean isCutOff(long byNanos) {
+        return sentNanos <= byNanos && (transmissions == 0 || reason == DropReason.PARTITION);
+    }
+
     long arrivalNanos() {
         return arrivalNanos;
     }

@@ -16,4 +16,14 @@ public interface Postponed extends Transmission {
      * @param atNanos the time of the action; messages that it delivers must not arrive earlier
      */
     void act(long atNanos, Runnable action);
+
+    /** Returns a transmission from which {@link #copyTo} restores this one. Those of a broadcast may share it. */
+    default Postponed original() {
+        return this;
+    }
+
+    /** Restores the transmission to this receiver, of those whose {@link #original} this is. */
+    default Postponed copyTo(int to) {
+        return this;
+    }
 }

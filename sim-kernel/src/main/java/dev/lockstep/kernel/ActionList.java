@@ -1,19 +1,18 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.host.HostAction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Stores scheduled actions by index, so that a queued event can refer to one. Indexes are reused. */
-final class ActionList {
+final class ActionList<A> {
 
-    private final List<@Nullable HostAction> actions = new ArrayList<>();
+    private final List<@Nullable A> actions = new ArrayList<>();
     private int[] free = new int[16];
     private int freeCount;
 
-    int add(HostAction action) {
+    int add(A action) {
         if (freeCount > 0) {
             int index = free[--freeCount];
             actions.set(index, action);
@@ -23,8 +22,8 @@ final class ActionList {
         return actions.size() - 1;
     }
 
-    HostAction take(int index) {
-        HostAction action = actions.get(index);
+    A take(int index) {
+        A action = actions.get(index);
         if (action == null) {
             throw new IllegalStateException("no action at index " + index);
         }

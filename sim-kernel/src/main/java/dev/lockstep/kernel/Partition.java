@@ -34,7 +34,7 @@ final class Partition implements EventLoop, Host {
     final DelayedNodes delayed;
     private final NodeTable nodes;
     private final Prefetcher prefetcher;
-    private final ActionList actions = new ActionList();
+    private final ActionList<HostAction> actions = new ActionList<>();
     private final StallDetector stalls;
 
     /** The events until the next sample for {@link #stalls}. It never reaches 0 if stalls are allowed. */
@@ -113,7 +113,7 @@ final class Partition implements EventLoop, Host {
             case Agenda.CORE -> processor.assignCore(argument, timeNanos);
             case Agenda.ACTION -> perform(actions.take(argument));
             case Agenda.START -> loop.enter(argument).processor.boot(argument, timeNanos);
-            case Agenda.NETWORK -> sender.act(argument, host);
+            case Agenda.NETWORK -> sender.act(argument);
             case Agenda.RESTART -> restart(argument);
             default -> throw new IllegalStateException("unknown kind of event: " + Agenda.kind(event));
         }

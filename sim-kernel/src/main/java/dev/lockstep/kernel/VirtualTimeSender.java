@@ -1,7 +1,6 @@
 package dev.lockstep.kernel;
 
 import dev.lockstep.host.DropReason;
-import dev.lockstep.host.Host;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Postponed;
 import dev.lockstep.host.TriggerPoint;
@@ -17,7 +16,7 @@ final class VirtualTimeSender extends Sender {
 
     private final Agenda agenda;
     private final MessageSlab slab;
-    private final ActionList actions = new ActionList();
+    private final ActionList<Runnable> actions = new ActionList<>();
 
     private @Nullable Message message;
     private long contentHash;
@@ -26,6 +25,7 @@ final class VirtualTimeSender extends Sender {
     private @Nullable Exchange exchange;
     private @Nullable TriggerPoints points;
     private int partition;
+    private @Nullable HeldMessage lastOriginal;
 
     VirtualTimeSender(long seed, Network network, Agenda agenda, MessageSlab slab) {
         super(seed, network);
@@ -80,7 +80,11 @@ final class VirtualTimeSender extends Sender {
         if (listener != null) {
             listener.held(sentNanos(), from(), to(), Objects.requireNonNull(message));
         }
-        return new HeldMessage(cause);
+        if (lastOriginal != null && lastOriginal.cause == cause && lastOriginal.isOriginalOfCurrent()) {
+            return lastOriginal.copyTo(to());
+        }
+        lastOriginal = new HeldMessage(cause);
+        return lastOriginal;
     }
 
     private void route(long atNanos, int from, int to, Message carried, long hash, int sizeBytes, long causeEvent) {
@@ -96,22 +100,40 @@ final class VirtualTimeSender extends Sender {
 
     /** Schedules an action of the network. */
     void schedule(long atNanos, Runnable action) {
-        agenda.add(atNanos, Agenda.NETWORK, actions.add(host -> action.run()));
+        agenda.add(atNanos, Agenda.NETWORK, actions.add(action));
     }
 
     /** Runs an action that the network scheduled for the current time. */
-    void act(int index, Host host) {
-        actions.take(index).run(host);
+    void act(int index) {
+        actions.take(index).run();
     }
 
     /** A message that the network has postponed. */
     private final class HeldMessage extends PostponedMessage {
 
         private final long cause;
+        private final HeldMessage original;
 
         HeldMessage(long cause) {
             super(VirtualTimeSender.this);
             this.cause = cause;
+            this.original = this;
+        }
+
+        HeldMessage(HeldMessage original, int to) {
+            super(original, to);
+            this.cause = original.cause;
+            this.original = original;
+        }
+
+        @Override
+        public Postponed original() {
+            return original;
+        }
+
+        @Override
+        public Postponed copyTo(int to) {
+            return to == to() ? this : new HeldMessage(this, to);
         }
 
         @Override

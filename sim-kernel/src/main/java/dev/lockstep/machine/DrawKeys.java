@@ -36,6 +36,11 @@ public final class DrawKeys {
         return Mix.key(seed, from, to, sentNanos, instants.next(from, to, sentNanos));
     }
 
+    /** Returns the key of the first transmission on a link at this time. */
+    long firstTransmission(int from, int to, long sentNanos) {
+        return Mix.key(seed, from, to, sentNanos, 0);
+    }
+
     /** Returns the 64 random bits for one purpose of the transmission with this key. */
     public static long transmissionDraw(long key, long purpose) {
         return Mix.mix64(key + purpose * Mix.GOLDEN);

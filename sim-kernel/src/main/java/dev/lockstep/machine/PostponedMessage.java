@@ -17,7 +17,7 @@ public abstract class PostponedMessage implements Postponed {
     private final int sizeBytes;
     private final long sentNanos;
     private final long key;
-    private final TrafficCounter traffic;
+    private final Sender sender;
 
     /** Captures the sender's current transmission. */
     protected PostponedMessage(Sender sender) {
@@ -27,7 +27,25 @@ public abstract class PostponedMessage implements Postponed {
         this.sizeBytes = sender.sizeBytes();
         this.sentNanos = sender.sentNanos();
         this.key = sender.key();
-        this.traffic = sender.traffic();
+        this.sender = sender;
+    }
+
+    /** Creates the transmission of the same broadcast to another receiver. */
+    protected PostponedMessage(PostponedMessage original, int to) {
+        this.from = original.from;
+        this.to = to;
+        this.message = original.message;
+        this.sizeBytes = original.sizeBytes;
+        this.sentNanos = original.sentNanos;
+        this.sender = original.sender;
+        this.key = sender.keys.firstTransmission(from, to, sentNanos);
+    }
+
+    /** Returns whether the sender's current transmission is a copy of this one. */
+    @SuppressWarnings("ReferenceEquality")
+    public final boolean isOriginalOfCurrent() {
+        return message == sender.payload() && from == sender.from() && sentNanos == sender.sentNanos()
+                && sender.key() == sender.keys.firstTransmission(from, sender.to(), sentNanos);
     }
 
     /** Schedules the delivery of the message, which may be corrupted, at the given time. */
@@ -68,13 +86,13 @@ public abstract class PostponedMessage implements Postponed {
 
     @Override
     public final void deliverDamaged(long atNanos) {
-        traffic.damaged();
+        sender.traffic().damaged();
         arrive(Sender.notBefore(sentNanos, atNanos), new Damaged(message));
     }
 
     @Override
     public final void drop(DropReason reason) {
-        traffic.dropped(reason);
+        sender.traffic().dropped(reason);
         lost(message, reason);
     }
 

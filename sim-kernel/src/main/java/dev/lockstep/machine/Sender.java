@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Sender implements Transmission {
 
     private final Network network;
-    private final DrawKeys keys;
+    final DrawKeys keys;
     private final TrafficCounter traffic = new TrafficCounter();
 
     private int from;
