@@ -13,13 +13,20 @@ import picocli.CommandLine.Model.CommandSpec;
 final class OutOfMemory {
 
     private final Terminal terminal;
-    private final byte[] line;
+    private byte[] line;
     private final AtomicBoolean isReported = new AtomicBoolean();
 
     OutOfMemory(Terminal terminal, CommandSpec command) {
         this.terminal = terminal;
-        this.line = ("lockstep: " + HeapLimit.exhausted(likelyCause(command)) + System.lineSeparator())
-                .getBytes(StandardCharsets.UTF_8);
+        this.line = lineFor(likelyCause(command));
+    }
+
+    synchronized void blame(String cause) {
+        line = lineFor(cause);
+    }
+
+    private static byte[] lineFor(String cause) {
+        return ("lockstep: " + HeapLimit.exhausted(cause) + System.lineSeparator()).getBytes(StandardCharsets.UTF_8);
     }
 
     private static String likelyCause(CommandSpec command) {

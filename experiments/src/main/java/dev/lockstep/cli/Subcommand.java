@@ -9,6 +9,7 @@ import dev.lockstep.sweep.SweepFailedException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -25,6 +26,9 @@ public abstract class Subcommand implements Callable<Integer> {
     private final Terminal terminal;
     private final List<SharedOption> options;
 
+    /** Replaces the likely cause that is reported if this command exhausts the heap. */
+    protected Consumer<String> memoryCause = cause -> {};
+
     /** Creates a command that accepts the given shared options in addition to its own. */
     protected Subcommand(Terminal terminal, SharedOption... options) {
         this.session = new CommandSession(terminal);
@@ -38,6 +42,7 @@ public abstract class Subcommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         OutOfMemory outOfMemory = new OutOfMemory(terminal, session.command());
+        memoryCause = outOfMemory::blame;
         if (Thread.getDefaultUncaughtExceptionHandler() instanceof FatalErrorHandler process) {
             process.watchHeap(outOfMemory);
         }

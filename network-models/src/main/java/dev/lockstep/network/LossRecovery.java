@@ -312,6 +312,10 @@ final class LossRecovery implements HeldStream {
         @Override
         public void run() {
             recovery().handleTimeout(timerNanos);
+            if (transport.streams.get(originals[0].from(), to) != this) {
+                // as garbage in the old generation, this object would make the collector promote all segments
+                restored = null;
+            }
         }
     }
 }

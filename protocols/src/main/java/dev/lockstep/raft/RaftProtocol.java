@@ -502,4 +502,10 @@ public final class RaftProtocol
         return new Sizing(
                 rate, steppedRate, 2_800, 3_000 + electionBytes, 30_000 + 20.0 * replicas + 3 * electionBytes);
     }
+
+    /** A server without a quorum requests votes about once a second, and each of its cut links holds the requests. */
+    @Override
+    public double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
+        return linksRetransmit && 2 * unreachable >= replicas && seconds > 1 ? unreachable * (250 + 5 * seconds) : 0;
+    }
 }

@@ -44,7 +44,9 @@ public abstract class PostponedMessage implements Postponed {
     /** Returns whether the sender's current transmission is a copy of this one. */
     @SuppressWarnings("ReferenceEquality")
     public final boolean isOriginalOfCurrent() {
-        return message == sender.payload() && from == sender.from() && sentNanos == sender.sentNanos()
+        return message == sender.payload()
+                && from == sender.from()
+                && sentNanos == sender.sentNanos()
                 && sender.key() == sender.keys.firstTransmission(from, sender.to(), sentNanos);
     }
 

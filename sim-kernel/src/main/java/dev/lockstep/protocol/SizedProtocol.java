@@ -9,6 +9,11 @@ public interface SizedProtocol {
     /** Returns what a cluster of this many replicas costs to simulate. */
     Sizing sizing(int replicas);
 
+    /** Estimates the live heap that a replica adds if a partition separates it from some others for this long. */
+    default double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
+        return 0;
+    }
+
     /** Returns the most replicas with which the few operations of the lowest default load are simulated in seconds. */
     default int maxAffordableReplicas() {
         return Integer.MAX_VALUE;

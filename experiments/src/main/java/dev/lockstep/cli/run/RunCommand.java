@@ -140,6 +140,7 @@ public final class RunCommand extends Subcommand implements Watchable {
         ClusterMemory memory = new ClusterMemory(changed);
         memory.require();
         memory.warning().ifPresent(session::warn);
+        memory.likelyCause().ifPresent(memoryCause);
         session.claimOutput(out);
         RunArtifacts artifacts = new RunArtifacts(
                 out, session.startRecording(changed.name(), seeds.count()), assignments, session.err());

@@ -241,4 +241,10 @@ public final class SwimProtocol
         // every member receives every user event
         return new Sizing(1e4 / replicas, replicas <= 500 ? Sizing.ANY_RATE : 1e4 / replicas, 800, 1_300, 4_000);
     }
+
+    /** Within about ten seconds, a member suspects all that it cannot reach. */
+    @Override
+    public double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
+        return unreachable * 150 * Math.min(1, seconds / 10);
+    }
 }

@@ -93,11 +93,25 @@ public final class ClusterMemory {
         }
     }
 
-    /** Returns a warning if the cluster is so large that it may not fit. */
+    /** Returns a warning if the cluster or a partition of it is so large that it may not fit. */
     public Optional<String> warning() {
         // the ample size is about twice the live heap
-        return protocol instanceof SizedProtocol && ampleBytes() > 1.5 * heapBytes
-                ? Optional.of(subject() + " may run out of memory: " + remedies())
+        if (protocol instanceof SizedProtocol && ampleBytes() > 1.5 * heapBytes) {
+            return Optional.of(subject() + " may run out of memory: " + remedies());
+        }
+        return partitionAbove(0.75 * heapBytes - ampleBytes() / 2)
+                .map(cost -> subject() + " may run out of memory because of " + cost + ": cut off fewer nodes, or "
+                        + HeapLimit.remedy((long) (cost.bytes() + ampleBytes() / 2)));
+    }
+
+    /** Returns the fault to name if the run exhausts the heap. */
+    public Optional<String> likelyCause() {
+        return partitionAbove(heapBytes / 4.0).map(PartitionMemory::toString);
+    }
+
+    private Optional<PartitionMemory> partitionAbove(double bytes) {
+        return protocol instanceof SizedProtocol sized
+                ? PartitionMemory.largest(scenario, sized).filter(cost -> cost.bytes() > bytes)
                 : Optional.empty();
     }
 

@@ -12,8 +12,10 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterMemoryTest {
@@ -48,6 +50,30 @@ class ClusterMemoryTest {
 
         assertThatCode(memory::require).doesNotThrowAnyException();
         assertThat(memory.warning()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft, nodes: 5000 | partition: {at: 20s, lasts: 10s, groups: [30%, rest]} | true",
+                "raft, nodes: 5000 | isolate: {at: 20s, node: 40%} | true",
+                "swim, nodes: 8000 | partition: {at: 20s, groups: [50%, rest]} | true",
+                "raft, nodes: 2000 | partition: {at: 20s, lasts: 10s, groups: [30%, rest]} | false",
+                "raft, nodes: 5000 | partition: {at: 20s, groups: [1%, rest]} | false",
+                "raft, nodes: 5000 | partition: {at: 20s, lasts: 100ms, groups: [50%, rest]} | false",
+                "raft, nodes: 5000, groups: 1000, clients: 1000 | partition: {at: 20s, groups: [50%, rest]} | false",
+                "raft, nodes: 5000, network: {ordering: DATAGRAM} | partition: {at: 20s, groups: [50%, rest]} | false",
+                "rumor, nodes: 8000 | partition: {at: 20s, groups: [50%, rest]} | false"
+            })
+    void aPartitionThatMayNotFitIsNamedButNotRejected(String fields, String fault, boolean isNamed) {
+        ClusterMemory memory =
+                new ClusterMemory(Scenario.fromYaml("{protocol: " + fields + ", faults: [" + fault + "]}"), HEAP);
+
+        assertThatCode(memory::require).doesNotThrowAnyException();
+        assertThat(Stream.concat(memory.warning().stream(), memory.likelyCause().stream()))
+                .hasSize(isNamed ? 2 : 0)
+                .allMatch(text -> text.contains("the partition at 20s"));
     }
 
     /** If a protocol has become smaller, lower the bounds in its {@code sizing} method. */

@@ -1,0 +1,40 @@
+package dev.lockstep.scenario.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The expected fingerprints are those of a network that keeps the complete state of every stream. */
+@Tag("ci")
+final class StalledStreamsTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft | loss: 0.2 | 4140768dee1e4dac",
+                "pbft | loss: 0.2 | 7df28001f4ed0a58",
+                "raft | bandwidth: 50kbps | 3c978a8f31ba89d8",
+                "raft | retransmission: {attempts: 3} | f925e55f99664301",
+                "raft | loss: 0.02, congestionControl: CUBIC | 3f24c7667c25bbc8"
+            })
+    void theCompactFormOfACutStreamDoesNotChangeARun(String protocol, String network, String fingerprint) {
+        Scenario scenario = Scenario.fromYaml("""
+                runtimeRevision: 6
+                protocol: %s
+                nodes: 10
+                duration: 12s
+                workload: {openLoop: {rate: 10}}
+                network: {%s}
+                faults:
+                  - partition: {at: 2s, lasts: 4s, groups: [0..4, rest]}
+                  - crash: {node: 1, at: 4s, restartAfter: 1s}
+                """.formatted(protocol, network));
+
+        assertThat(Runner.run(scenario, 1).fingerprint()).isEqualTo(fingerprint);
+    }
+}
