@@ -503,9 +503,10 @@ public final class RaftProtocol
                 rate, steppedRate, 2_800, 3_000 + electionBytes, 30_000 + 20.0 * replicas + 3 * electionBytes);
     }
 
-    /** A server without a quorum requests votes about once a second, and each of its cut links holds the requests. */
+    /** A server without a quorum requests votes about once a second, and its cut links hold that until they break. */
     @Override
     public double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
-        return linksRetransmit && 2 * unreachable >= replicas && seconds > 1 ? unreachable * (250 + 5 * seconds) : 0;
+        double linkBytes = 250 + 5 * Math.min(seconds, 900);
+        return linksRetransmit && 2 * unreachable >= replicas && seconds > 1 ? unreachable * linkBytes : 0;
     }
 }
