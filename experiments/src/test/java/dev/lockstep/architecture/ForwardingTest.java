@@ -74,7 +74,7 @@ class ForwardingTest {
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",
                     "dispatches to its parts through a table, and also refers to one directly"),
             new Exemption(
-                    "Backpressure.Buffered.(message|postpone) .*",
+                    "Backpressure.Buffered.(message|postpone|original|copyTo) .*",
                     "keeps the message and its release time, which the delegate lacks"),
             new Exemption(".*\\.requiredEvents .*", "only the ApplicationCheck directly around an invariant reads it"),
             new Exemption(
@@ -123,6 +123,10 @@ class ForwardingTest {
             new Exemption("ExcusedCheck.isDeferrable .*", "reads the simulation, whatever its delegate reads"),
             new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
             new Exemption("WindowedStream.Packet\\..*", "has parts of several messages, and does not stand in for one"),
+            new Exemption(
+                    "(MessageRouter|VirtualTimeSender).HeldMessage\\..*",
+                    "is a copy of a transmission, whose sender has gone on to others"),
+            new Exemption("VirtualTimeSender\\..*", "remembers an earlier transmission, and does not stand in for it"),
             new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),
             new Exemption("ParallelTransports.onBreak .*", "is itself the listener of its parts"),
             new Exemption("ServerMessage.Heartbeat.kindName .*", "inherits the forwarding method of Envelope"),

@@ -503,10 +503,10 @@ public final class RaftProtocol
                 rate, steppedRate, 2_800, 3_000 + electionBytes, 30_000 + 20.0 * replicas + 3 * electionBytes);
     }
 
-    /** A server without a quorum requests votes about once a second, and its cut links hold that until they break. */
+    /** A server without a quorum requests votes about once a second, and a cut link holds them until it breaks after 25 s. */
     @Override
     public double partitionBytes(int replicas, int unreachable, double seconds, boolean linksRetransmit) {
-        double linkBytes = 250 + 5 * Math.min(seconds, 900);
+        double linkBytes = 250 + 5 * Math.min(seconds, 25);
         return linksRetransmit && 2 * unreachable >= replicas && seconds > 1 ? unreachable * linkBytes : 0;
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.syntax.SetExpansion;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -25,12 +26,9 @@ record PartitionMemory(Partition fault, double bytes) {
 
     /** Assumes that each side has the same share of every replication group. */
     private static PartitionMemory of(Partition fault, Scenario scenario, SizedProtocol protocol) {
-        long leftMillis = scenario.duration().minus(fault.at()).toMillis();
-        double seconds = Math.min(
-                        leftMillis,
-                        Objects.requireNonNullElse(fault.lasts(), scenario.duration())
-                                .toMillis())
-                / 1e3;
+        Duration left = scenario.duration().minus(fault.at());
+        Duration lasts = Objects.requireNonNullElse(fault.lasts(), left);
+        double seconds = Math.min(left.toMillis(), lasts.toMillis()) / 1e3;
         boolean retransmits = scenario.network().ordering() == LinkOrdering.IN_ORDER && !FaultType.sparesStreams(fault);
         int replicas = scenario.nodes() / scenario.groups();
         int listed = (int)
