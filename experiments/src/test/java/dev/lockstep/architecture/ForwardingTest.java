@@ -66,6 +66,10 @@ class ForwardingTest {
             new Exemption(
                     "RunLog.1.rejected .*", "passes a rejected run on as completed, because every run is recorded"),
             new Exemption(
+                    "(.+Output|BottleneckAnalysis|SweepAnalysis|SweepFolder.Both|UndecidedRuns).(ofPartialRuns|noted) .*",
+                    "receives no runs of a capacity search"),
+            new Exemption("RunLog.1.(ofPartialRuns|noted) .*", "partial runs and notes are logged, but not recorded"),
+            new Exemption(
                     "BaselineSaveOutput.(columns|metrics|saved) .*",
                     "a baseline has no directory of runs, and no range over fits"),
             new Exemption("ProgressListener.2.(poll|pollAt) .*", "exists to turn the position of a poll into a report"),

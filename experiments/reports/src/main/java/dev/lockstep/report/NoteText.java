@@ -61,6 +61,9 @@ public final class NoteText {
             case TOO_SHORT ->
                 "the load is too short for a measurement window" + runs
                         + ", so the metrics include the start-up; it must last until at least " + count + "s";
+            case HIDDEN_OVERLOAD ->
+                "the runs are too short for this capacity, which may be too high: a backlog of " + upTo
+                        + Math.round(100 * note.value()) + " % of the requests would pass for noise; raise duration";
             case UNSERVED ->
                 upTo + NumberFormats.significant(100 * note.value(), 3) + " % of the requests were unanswered or failed"
                         + runs + ", so " + censored(note.value());
@@ -114,7 +117,7 @@ public final class NoteText {
     /** Returns what marks a row of a table whose values the note qualifies; empty if it only describes the run. */
     static String mark(RunNote.Kind kind) {
         return switch (kind) {
-            case TOO_SHORT -> "too short";
+            case TOO_SHORT, HIDDEN_OVERLOAD -> "too short";
             case UNSERVED -> "unserved";
             case OPEN_OUTAGE -> "open outage";
             case RETRY_AFTER_ELECTION, RETRY_BEFORE_ELECTION -> "client timeout";

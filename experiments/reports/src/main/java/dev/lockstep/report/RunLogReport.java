@@ -129,6 +129,10 @@ final class RunLogReport {
 
     private Facts conditions() {
         List<Fact> facts = new ArrayList<>(notes.facts());
+        if (log.stoppedProbes() > 0) {
+            String runs = ReportNumbers.counted(log.stoppedProbes(), "run");
+            facts.add(new Fact("stopped", runs + " that could no longer meet the bounds, checked only until then"));
+        }
         if (log.undecidedProbes() > 0) {
             facts.add(new Fact(
                     "not counted",
@@ -140,7 +144,11 @@ final class RunLogReport {
 
     /** Returns the JSON fields of every result, except the {@link #checkFields}. */
     Map<String, Object> fields() {
-        return notes.fields();
+        Map<String, Object> fields = notes.fields();
+        if (log.stoppedProbes() > 0) {
+            fields.put("stoppedRuns", log.stoppedProbes());
+        }
+        return fields;
     }
 
     /** Returns {@code checks}, {@code undecided} (a number of runs) and {@code undecidedRuns} (the first of them). */

@@ -141,9 +141,10 @@ public final class SaturationReport {
         List<Fact> facts = new ArrayList<>();
         addRate(facts);
         addThroughput(facts);
+        int probes = result.seeds().stream().mapToInt(SeedSaturation::probes).sum();
         facts.add(new Fact(
                 "runs",
-                runs() + " of " + seconds() + " virtual each, seeds "
+                probes + " of " + seconds() + " virtual each in the search, seeds "
                         + result.plan().seeds()
                         + (result.rate() == null
                                 ? ""
@@ -278,11 +279,6 @@ public final class SaturationReport {
                                 PERCENT * mean(point.measures().get(resource.getKey())), 3) + " %"));
         return "busiest " + unit() + " at " + rate(point.rate()) + " operations/s: "
                 + (uses.isEmpty() ? "no resource costs are modeled" : String.join(", ", uses));
-    }
-
-    private int runs() {
-        int probes = result.seeds().stream().mapToInt(SeedSaturation::probes).sum();
-        return probes + (int) result.curve().stream().mapToLong(LoadPoint::runs).sum();
     }
 
     private String seconds() {

@@ -6,6 +6,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.Outcome;
 import dev.lockstep.report.TuningReport;
 import dev.lockstep.runlog.RunLog;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.checks.RunChecks;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ public final class TuningTask implements StudyTask {
     private final int workers;
     private final Consumer<Tuner> configuration;
     private final Map<Setting, List<Tried>> runs = new LinkedHashMap<>();
+    private final Map<Setting, List<RunNote>> notes = new LinkedHashMap<>();
     private volatile @Nullable Tuner tuner;
     private volatile boolean isStopped;
     private volatile boolean isSafe = true;
@@ -67,7 +70,8 @@ public final class TuningTask implements StudyTask {
 
     @Override
     public Outcome run(RunLog log, EntryPoint entry) {
-        Tuner search = new Tuner(plan, source, workers, log.takeProgress(), setting -> sink(setting, entry));
+        Tuner search = new Tuner(
+                plan, source, workers, log.takeProgress(), setting -> sink(setting, entry.recorder()::completed));
         configuration.accept(search);
         tuner = search;
         if (isStopped) {
@@ -81,22 +85,32 @@ public final class TuningTask implements StudyTask {
                 .fields(Map.of("runs", search.runs()));
     }
 
-    private SweepSink sink(Setting setting, EntryPoint entry) {
+    private SweepSink sink(Setting setting, Consumer<SweepRun> recorder) {
         return new SweepSink() {
             @Override
             public void completed(SweepRun run) {
-                collect(setting, new Tried(run, false), entry);
+                collect(setting, new Tried(run, false), recorder);
             }
 
             @Override
             public void rejected(SweepRun run) {
-                collect(setting, new Tried(run, true), entry);
+                collect(setting, new Tried(run, true), recorder);
+            }
+
+            @Override
+            public Optional<SweepSink> ofPartialRuns() {
+                return Optional.of(sink(setting, unrecorded -> {}));
+            }
+
+            @Override
+            public void noted(RunNote note) {
+                notes.computeIfAbsent(setting, unseen -> new ArrayList<>()).add(note);
             }
         };
     }
 
-    private synchronized void collect(Setting setting, Tried tried, EntryPoint entry) {
-        entry.recorder().completed(tried.run());
+    private synchronized void collect(Setting setting, Tried tried, Consumer<SweepRun> recorder) {
+        recorder.accept(tried.run());
         if (RunChecks.violatesSafety(tried.run().result())) {
             isSafe = false;
         }
@@ -122,6 +136,9 @@ public final class TuningTask implements StudyTask {
                 } else {
                     sink.rejected(tried.run());
                 }
+            }
+            if (kept.contains(setting)) {
+                notes.getOrDefault(setting, List.of()).forEach(sink::noted);
             }
             rows.add(row);
         }

@@ -33,6 +33,15 @@ public enum LatencyStatistic {
         return (long) Math.ceil(Math.nextDown(highestPercentile) * count / 100);
     }
 
+    /** Returns the budget of an upper bound on this statistic, for at most {@code count} requests. */
+    public ErrorBudget budget(double boundMillis, long count) {
+        return switch (this) {
+            case MEAN -> new ErrorBudget(millis -> millis, boundMillis * count);
+            case DEVIATION -> new ErrorBudget(millis -> 0, 0);
+            default -> new ErrorBudget(millis -> millis > boundMillis ? 1 : 0, (double) (count - highestRank(count)));
+        };
+    }
+
     /** Returns the value in milliseconds. */
     public double of(LatencySummary latency) {
         return switch (this) {

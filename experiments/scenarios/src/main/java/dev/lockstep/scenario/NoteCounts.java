@@ -80,7 +80,8 @@ public final class NoteCounts {
         }
     }
 
-    private void count(String cell, RunNote note) {
+    /** Adds one note of a run. */
+    public void count(String cell, RunNote note) {
         Count count = counts.computeIfAbsent(
                 note,
                 unseen -> new Count(

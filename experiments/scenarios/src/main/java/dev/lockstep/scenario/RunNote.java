@@ -14,6 +14,8 @@ public record RunNote(Kind kind, String subject, double value) {
     public enum Kind {
         /** The value is the time in seconds until which the load must last. */
         TOO_SHORT,
+        /** The value is the fraction of the arrivals by which the backlog could grow unnoticed at a capacity. */
+        HIDDEN_OVERLOAD,
         /** The value is the fraction of unserved requests. */
         UNSERVED,
         OPEN_OUTAGE,

@@ -81,7 +81,7 @@ class SaturateCommandTest {
                 .containsPattern("optimal      9[89]\\d\\b.* operations/s at an offered load of 9[89]\\d: the highest")
                 .containsPattern("sustainable  (9[89]\\d|1,000)\\b.* operations/s or more in 80 % of the seconds")
                 .containsPattern("busiest node at 9[89]\\d operations/s: CPU 9[89]\\.\\d")
-                .containsPattern("runs         \\d+ of 6 s virtual each, seeds 1..3;");
+                .containsPattern("runs         \\d+ of 6 s virtual each in the search, seeds 1..3;");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -75,6 +76,7 @@ public final class RunLog {
     private long runs;
     private long events;
     private long undecidedProbes;
+    private long stoppedProbes;
 
     /** Creates the log of a study whose table has a row for each of these cells. */
     public RunLog(List<Cell> rows) {
@@ -191,7 +193,8 @@ public final class RunLog {
 
     /**
      * Returns the sink for the search in one row. A probe that the search rejected says nothing about the result, so it adds no
-     * note and no undecided check. A failed check still counts. The sinks of a log call {@code next} one at a time.
+     * note and no undecided check. A failed check still counts. The sinks of a log call {@code next} one at a time, and
+     * not for partial runs.
      */
     public SweepSink within(Cell row, String qualifier, SweepSink next) {
         return new SweepSink() {
@@ -200,6 +203,18 @@ public final class RunLog {
                 synchronized (RunLog.this) {
                     next.completed(run);
                     add(row, inside(row, run.cell()), run, qualifier);
+                }
+            }
+
+            @Override
+            public Optional<SweepSink> ofPartialRuns() {
+                return Optional.of(within(row, qualifier, SweepSink.NONE));
+            }
+
+            @Override
+            public void noted(RunNote note) {
+                synchronized (RunLog.this) {
+                    notes.count(key(row), note);
                 }
             }
 
@@ -226,6 +241,7 @@ public final class RunLog {
 
     /** Adds a probe that a search rejected, as {@link #within} does. */
     public synchronized void addRejected(Cell cell, SweepRun run, String qualifier) {
+        stoppedProbes += run.isStopped() ? 1 : 0;
         if (run.result().held() && CheckStatus.of(run.result().checks()) != CheckStatus.PASSED) {
             undecidedProbes++;
         } else {
@@ -352,6 +368,11 @@ public final class RunLog {
     /** Returns the worst run of each threshold that was crossed. */
     public synchronized List<RunId> worstRuns() {
         return List.copyOf(worstByName.values());
+    }
+
+    /** Returns the number of rejected probes that were stopped before their end. */
+    public synchronized long stoppedProbes() {
+        return stoppedProbes;
     }
 
     /** Returns the number of rejected probes whose checks neither passed nor failed, which {@link #checks} omits. */

@@ -5,11 +5,13 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.WindowRequests;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.RunNote;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WindowResult;
 import dev.lockstep.workload.LoadPeriods;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Compares the throughput of an open loop with its arrivals in the measurement window. Success does not show overload, because a
@@ -62,6 +64,28 @@ public final class OfferedLoad {
                 && growth <= maxFilling(arrivals, perSecond, requests.latency())
                 && late <= Math.min(growth / 4, noise(arrivals / 2, perSecond, requests.latency()));
         return growth > noise(arrivals, perSecond, requests.latency()) && !hasLeveledOff;
+    }
+
+    /** Returns a number of arrivals that a Poisson process exceeds with a probability below 1e-21, by Bernstein's inequality. */
+    static long maxArrivals(Scenario scenario, double rate) {
+        double mean =
+                rate * scenario.duration().minus(scenario.workload().start()).toNanos() / 1e9;
+        return (long) (mean + 10 * Math.sqrt(mean) + 35);
+    }
+
+    /** Returns a note if the growth of the backlog that passes for noise exceeds the tolerance by more than the precision. */
+    static Optional<RunNote> hiddenOverload(Scenario scenario, RunResult result, double precision) {
+        return Optional.ofNullable(result.window())
+                .map(window -> {
+                    double arrivals = (double) window.requests().operations().invoked();
+                    return noise(
+                                    arrivals,
+                                    perSecond(scenario, result),
+                                    window.requests().latency())
+                            / arrivals;
+                })
+                .filter(fraction -> fraction > TOLERANCE + precision)
+                .map(fraction -> new RunNote(RunNote.Kind.HIDDEN_OVERLOAD, "", Math.min(1, fraction)));
     }
 
     /** Returns whether the window opened less than one latency after a steady load began, or stopped waiting for the cluster. That is the lowest latency, because overload raises the others. */

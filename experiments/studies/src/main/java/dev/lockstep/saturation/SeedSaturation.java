@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     failed
  * @param brokenRate the next rate, which violated a bound; null if no rate failed
  * @param crossed the bounds violated at {@code brokenRate}
- * @param probes the number of runs that the search needed
+ * @param probes the number of rates that the search tried
  */
 public record SeedSaturation(
         long seed, @Nullable Double keptRate, @Nullable Double brokenRate, List<String> crossed, int probes) {

@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,12 @@ public record SweepRun(
     /** Creates a run without heap samples. */
     public SweepRun(int index, Cell cell, RunResult result, FaultPlan faults, @Nullable Capsule capsule, int worker) {
         this(index, cell, result, faults, capsule, worker, null);
+    }
+
+    /** Returns whether the run was stopped before its end, without a failed check. */
+    @Internal
+    public boolean isStopped() {
+        return result.stopped().equals("STOPPED");
     }
 
     /** Returns a copy with the given heap samples. */

@@ -1,6 +1,8 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.RunNote;
+import java.util.Optional;
 
 /** Receives the runs of a sweep in grid order, on the thread that runs the sweep. */
 @FunctionalInterface
@@ -17,6 +19,16 @@ public interface SweepSink {
     default void rejected(SweepRun run) {
         completed(run);
     }
+
+    /** Returns the sink for probes that were stopped or lack metrics; empty if all runs must be complete. */
+    @Internal
+    default Optional<SweepSink> ofPartialRuns() {
+        return equals(NONE) ? Optional.of(this) : Optional.empty();
+    }
+
+    /** Receives a note that a search adds to one of its runs. By default, it is ignored. */
+    @Internal
+    default void noted(RunNote note) {}
 
     /**
      * Receives a run as soon as it ends, on the worker thread that executed it. {@link #completed} follows once all

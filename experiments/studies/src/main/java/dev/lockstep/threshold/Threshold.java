@@ -3,6 +3,8 @@ package dev.lockstep.threshold;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
+import dev.lockstep.measure.ErrorBudget;
+import dev.lockstep.measure.LatencyStatistic;
 import dev.lockstep.metric.Grader;
 import dev.lockstep.metric.HeapProbing;
 import dev.lockstep.metric.MetricRegistry;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,6 +201,22 @@ final class Threshold {
     /** Returns the canonical name of the metric. */
     String metric() {
         return measure.figure();
+    }
+
+    /** Implements {@link Thresholds#budgets}. */
+    Optional<ErrorBudget> budget(long maxRequests, boolean mayDetectWarmUp) {
+        String name = mayDetectWarmUp ? metric() : metric().replace("steadyLatency", "latency");
+        boolean isFloor = relation == Relation.ABOVE || relation == Relation.AT_LEAST;
+        if (window != null) {
+            return Optional.empty();
+        } else if (name.equals(isFloor ? "succeededShare" : "failedShare")) {
+            double failures = (isFloor ? 1 - bound : bound) * maxRequests;
+            return Optional.of(new ErrorBudget(millis -> Double.isInfinite(millis) ? 1 : 0, failures));
+        }
+        return Stream.of(LatencyStatistic.values())
+                .filter(statistic -> !isFloor && statistic.metric().equals(name))
+                .findAny()
+                .map(statistic -> statistic.budget(bound, maxRequests));
     }
 
     /** Stores the breaches of a run, and returns the value of its worst window. */

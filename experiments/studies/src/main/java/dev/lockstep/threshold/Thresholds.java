@@ -3,6 +3,7 @@ package dev.lockstep.threshold;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.measure.ErrorBudget;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceCoverage;
 import dev.lockstep.metric.ResourceMetrics;
@@ -205,6 +206,18 @@ public final class Thresholds {
     @Internal
     public List<String> metrics() {
         return thresholds.stream().map(Threshold::metric).toList();
+    }
+
+    /**
+     * Returns the budgets of those thresholds that a run can lose before its end.
+     *
+     * @param mayDetectWarmUp whether the steady latencies may omit the first requests of the measurement window
+     */
+    @Internal
+    public List<ErrorBudget> budgets(long maxRequests, boolean mayDetectWarmUp) {
+        return thresholds.stream()
+                .flatMap(threshold -> threshold.budget(maxRequests, mayDetectWarmUp).stream())
+                .toList();
     }
 
     /** Returns whether any threshold applies to windows. */

@@ -61,6 +61,16 @@ class OfferedLoadTest {
         }
     }
 
+    /** The window opens after the lowest latency and within the highest. With some seeds, the backlog grows mostly in the first half. */
+    @Tag("ci")
+    @Test
+    void theLatencyOfOverloadIsNoFillingPipeline() {
+        String fields = "duration: 8s, window: {from: 100ms}, workload: {openLoop: {start: 0s, rate: 218}}";
+        for (int seed = 1; seed <= 20; seed++) {
+            assertThat(isOverloaded(fields, seed)).as("seed %s", seed).isTrue();
+        }
+    }
+
     @Tag("ci")
     @Test
     void largeBatchesInAShortWindowHideNoOverload() {

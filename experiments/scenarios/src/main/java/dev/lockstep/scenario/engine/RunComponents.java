@@ -116,15 +116,26 @@ final class RunComponents implements CheckedRun {
     }
 
     RunComponents(Scenario scenario, long seed, Duration measureFrom, boolean isStepped) {
-        this(scenario, seed, measureFrom, isStepped, true);
+        this(scenario, seed, measureFrom, isStepped, true, true);
     }
 
     /** Creates the components of a run on real threads, which cannot be repeated. */
     static RunComponents inRealTime(Scenario scenario, long seed, Duration measureFrom) {
-        return new RunComponents(scenario, seed, measureFrom, false, false);
+        return new RunComponents(scenario, seed, measureFrom, false, false, true);
     }
 
-    private RunComponents(Scenario scenario, long seed, Duration measureFrom, boolean isStepped, boolean isSimulated) {
+    /** Creates the components of a simulated run that may omit the details of {@link RunMeasurements}. */
+    static RunComponents ofProbe(Scenario scenario, long seed, boolean isDetailed) {
+        return new RunComponents(scenario, seed, Duration.ZERO, false, true, isDetailed);
+    }
+
+    private RunComponents(
+            Scenario scenario,
+            long seed,
+            Duration measureFrom,
+            boolean isStepped,
+            boolean isSimulated,
+            boolean isDetailed) {
         new ClusterMemory(scenario).require();
         this.isStepped = isStepped;
         this.suspicions = new Suspicions(scenario.duration(), isSimulated && !isStepped);
@@ -164,7 +175,7 @@ final class RunComponents implements CheckedRun {
                 GroupIds.of(scenario.groups(), cluster), network, interceptors, scenario.effectiveRevision());
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
-        this.measurements = new RunMeasurements(this, measureFrom, loadEnd());
+        this.measurements = new RunMeasurements(this, measureFrom, loadEnd(), isDetailed);
         if (scenario.workload().awaitsCluster()) {
             workload.awaitCluster(measurements.window().plannedOpeningNanos());
         }

@@ -12,6 +12,7 @@ import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
 import dev.lockstep.library.OutdatedLibraryException;
+import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.measure.ReportedMetrics;
 import dev.lockstep.measure.WindowListener;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -87,6 +89,21 @@ public final class SimulatedRun {
         this(() -> wired);
         driver.stayInOrder("its nodes are wrapped");
         endRepeatability();
+    }
+
+    /**
+     * Builds a run of a search.
+     *
+     * @param isDetailed whether to measure phases, replica lag and the protocol's own metrics
+     * @param watcher receives the source of the requests, again whenever the run is rebuilt
+     */
+    public static SimulatedRun ofProbe(
+            Scenario scenario, long seed, boolean isDetailed, Consumer<ClientMeasure> watcher) {
+        return new SimulatedRun(() -> TimeOverflow.guard(scenario, () -> {
+            RunComponents components = RunComponents.ofProbe(scenario, seed, isDetailed);
+            watcher.accept(components.measurements().clientMeasure());
+            return WiredSimulation.of(components, List.of(), node -> node, (node, factory) -> factory);
+        }));
     }
 
     public void threads(int count) {

@@ -66,14 +66,15 @@ public final class RunMeasurements {
      *
      * @param measureFrom operations that are invoked before this time are not measured
      * @param loadEnd when clients stop invoking operations
+     * @param isDetailed whether to measure phases, replica lag and the protocol's own metrics
      */
-    public RunMeasurements(CheckedRun run, Duration measureFrom, Duration loadEnd) {
+    public RunMeasurements(CheckedRun run, Duration measureFrom, Duration loadEnd, boolean isDetailed) {
         this.scenario = run.scenario();
         this.cluster = run.cluster();
         Deployment<?> deployment = scenario.deployment();
         this.acknowledgedWrites = new AcknowledgedWrites(run.plan().faults(), GroupIds.of(scenario.groups(), cluster));
         this.administrationLog = new AdministrationLog(GroupIds.of(scenario.groups(), cluster));
-        this.milestones = cluster.clients() == 0 ? null : deployment.milestones();
+        this.milestones = cluster.clients() == 0 || !isDetailed ? null : deployment.milestones();
         this.clientMeasure = new ClientMeasure(
                 cluster,
                 scenario.groups(),
@@ -97,9 +98,13 @@ public final class RunMeasurements {
                 scenario.duration(),
                 run.isStepped() || scenario.faults().hasTrigger());
         this.ofCluster = new ClusterMeasurements(scenario, cluster, deployment, measureFrom);
-        this.protocolMeasures = deployment.measures();
+        this.protocolMeasures = isDetailed ? deployment.measures() : List.of();
         window.applyTo(protocolMeasures);
         this.measures = withCommonMeasures(deployment, run.streamedCheck().orElse(null));
+        // faults may wait for the replicas to catch up
+        if (!isDetailed && run.plan().faults().faults().isEmpty()) {
+            measures.remove(replicaLag.measure());
+        }
         run.network().countClientMessagesPer(Duration.ofSeconds(RetryStorm.intervalSeconds(scenario.duration())));
         if (scenario.controllers() != null) {
             measures.add(decisionLog);
