@@ -222,6 +222,7 @@ public final class ServiceEvidence {
     /** Evaluates the condition at the end of the run. */
     public void finish(long endNanos) {
         LongPredicate isLong = nanos -> nanos > endNanos / 2 || exceedsLimit(5 * nanos);
+        LongPredicate isOverdue = nanos -> exceedsLimit(nanos) || (nanos > 2 * slowestNanos && isLong.test(nanos));
         group.advanceIfPending(endNanos);
         for (Client client : clients) {
             client.gap.advanceIfPending(endNanos);
@@ -232,8 +233,7 @@ public final class ServiceEvidence {
         starvation
                 .waits()
                 .operations()
-                .filter(open ->
-                        open.isEvidence && age(endNanos, open) > slowestNanos && isLong.test(age(endNanos, open)))
+                .filter(open -> open.isEvidence && isOverdue.test(age(endNanos, open)))
                 .forEach(open -> miss(endNanos, open));
         if (missed.size() > allowedMisses()) {
             // only now, because the load of most runs is measured in a repeat

@@ -122,6 +122,16 @@ class ServiceEvidenceTest {
     }
 
     @Test
+    void soDoesABacklogThatViewChangesReorder() {
+        String unbatched =
+                "protocol=pbft; nodes=4; clients=4; options.batching={maxRequests: 1, concurrentBatches: 1}; "
+                        + "network.topology={regions: {names: [us-east-1, us-west-2, eu-west-1, ap-northeast-1]}}; "
+                        + "workload={closedLoop: {outstanding: 16}}";
+
+        assertThat(progress(unbatched).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
     void soDoesABacklogWithoutABusyResource() {
         String narrowPipeline = "protocol=raft; options.replication={pipelineEntries: 1, maxBatchEntries: 1}; "
                 + "network.topology.mesh.delay=50ms; duration=40s";
