@@ -48,6 +48,14 @@ final class ExhaustedHeapTest {
                 .doesNotContain("open-loop");
     }
 
+    @Test
+    @Tag("full")
+    void aStudyWarnsOfItToo(@TempDir Path directory) throws Exception {
+        writePartition(directory, 1_400);
+        assertThat(outputOf("sweep", "Serial", directory, ExitCode.BAD_INPUT))
+                .contains("may run out of memory because of the partition at 3s");
+    }
+
     private static void writePartition(Path directory, int nodes) throws Exception {
         Files.writeString(directory.resolve("scenario.yaml"), """
                 protocol: raft

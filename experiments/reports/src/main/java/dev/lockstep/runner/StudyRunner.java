@@ -7,6 +7,7 @@ import dev.lockstep.report.SweepLines;
 import dev.lockstep.runlog.RunLog;
 import dev.lockstep.runlog.RunLog.RunId;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.engine.ClusterMemory;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.store.FileNames;
@@ -35,9 +36,13 @@ public final class StudyRunner {
 
     private Outcome run() {
         RunLog log = new RunLog(plan.rows()).savingTo(entry.capsules(plan)).reportingTo(entry.begin(plan), plan.runs());
+        List<Scenario> scenarios = plan.rows().stream().map(Cell::scenario).toList();
+        scenarios.stream()
+                .flatMap(scenario -> new ClusterMemory(scenario).partitionWarning().stream())
+                .findFirst()
+                .ifPresent(warning -> entry.status("warning: " + warning));
         Outcome outcome = CompilerDirectives.ofJvm()
                 .duringStudy(plan.runs(), () -> entry.execute(() -> task.run(log, entry), task::stop));
-        List<Scenario> scenarios = plan.rows().stream().map(Cell::scenario).toList();
         outcome.summary().setUp(plan.setUp()).notes(SweepLines.differences(scenarios));
         log.saved().stream()
                 .findFirst()

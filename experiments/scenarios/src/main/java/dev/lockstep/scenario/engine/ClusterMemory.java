@@ -99,6 +99,11 @@ public final class ClusterMemory {
         if (protocol instanceof SizedProtocol && ampleBytes() > 1.5 * heapBytes) {
             return Optional.of(subject() + " may run out of memory: " + remedies());
         }
+        return partitionWarning();
+    }
+
+    /** Returns a warning if a partition may not fit. */
+    public Optional<String> partitionWarning() {
         return partitionAbove(Math.max(heapBytes / 10.0, 0.75 * heapBytes - ampleBytes() / 2))
                 .map(cost -> subject() + " may run out of memory because of " + cost + ": cut off fewer nodes, or "
                         + HeapLimit.remedy((long) (cost.bytes() + ampleBytes() / 2)));
