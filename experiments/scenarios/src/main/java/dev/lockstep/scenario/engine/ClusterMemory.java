@@ -41,6 +41,9 @@ public final class ClusterMemory {
     /** For Lockstep itself, and for the data of the default workload. */
     private static final double RESERVED_BYTES = 300e6;
 
+    /** The live heap of Lockstep without a cluster. */
+    private static final double OWN_LIVE_BYTES = 10e6;
+
     /** A larger heap is not worth suggesting. */
     private static final double LARGEST_HEAP_BYTES = 1e12;
 
@@ -104,7 +107,9 @@ public final class ClusterMemory {
 
     /** Returns a warning if a partition may not fit. */
     public Optional<String> partitionWarning() {
-        return partitionAbove(Math.max(heapBytes / 10.0, 0.75 * heapBytes - ampleBytes() / 2))
+        // live data must fit the old generation, which is two thirds of the heap by default
+        double freeBytes = 2.0 / 3 * heapBytes - OWN_LIVE_BYTES - ampleBytes() / 2;
+        return partitionAbove(Math.max(heapBytes / 10.0, freeBytes))
                 .map(cost -> subject() + " may run out of memory because of " + cost + ": cut off fewer nodes, or "
                         + HeapLimit.remedy((long) (cost.bytes() + ampleBytes() / 2)));
     }

@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,15 @@ class ClusterMemoryTest {
         assertThat(Stream.concat(memory.warning().stream(), memory.likelyCause().stream()))
                 .hasSize(isNamed ? 2 : 0)
                 .allMatch(text -> text.contains("the partition at 20s"));
+    }
+
+    @Test
+    void aPartitionOfHalfASmallHeapMayNotFit() {
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: raft, nodes: 400, faults: [partition: {at: 4s, lasts: 10s, groups: [50%, rest]}]}");
+
+        assertThat(new ClusterMemory(scenario, 48L << 20).warning()).isPresent();
+        assertThat(new ClusterMemory(scenario, 80L << 20).warning()).isEmpty();
     }
 
     /** If a protocol has become smaller, lower the bounds in its {@code sizing} method. */
