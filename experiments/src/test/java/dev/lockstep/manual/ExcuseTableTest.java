@@ -22,8 +22,8 @@ class ExcuseTableTest {
     void theManualListsEveryExcuse() throws IOException {
         String page = Files.readString(PAGE);
         String expected = page.substring(0, page.indexOf(BEGIN)) + BEGIN
-                + "\nUnder these excuses nothing is owed, so a run that recovers **can pass**:\n\n" + table(false)
-                + "\nThese only may explain a missed limit, so the check is **undecided**:\n\n" + table(true)
+                + "\nUnder these excuses no service is owed, so a run that recovers **can pass**:\n\n" + table(false)
+                + "\nWith these, a bug is still possible, so the check is **undecided**:\n\n" + table(true)
                 + page.substring(page.indexOf(END));
         Path current = Files.writeString(Path.of("target/checking.md"), expected);
 

@@ -8,14 +8,18 @@ import dev.lockstep.protocol.Metric;
 import dev.lockstep.report.MetricReference.Scope;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes the tables of the reference page on metrics, in which each definition appears once. */
 final class MetricTables {
 
     private static final String SAMPLED = "Mean of the samples: ";
+    private static final Pattern STATISTIC =
+            Pattern.compile("^(Mean|Median|Longest|\\S+ percentile)(?: of(?: the)?)? (?!time in the named)");
 
     private MetricTables() {}
 
@@ -71,10 +75,21 @@ final class MetricTables {
         StringBuilder table = new StringBuilder("\n| name (alias) | definition |\n|---|---|\n");
         group(metrics, MetricTables::familyDefinition).forEach((shared, family) -> {
             String names = family.stream().map(MetricTables::names).collect(joining(", "));
-            String definition = family.size() > 1 ? shared : family.get(0).definition();
+            String definition = family.size() > 1
+                    ? withStatistics(shared, family)
+                    : family.get(0).definition();
             table.append("| " + names + " | " + definition + " |\n");
         });
         return table.toString();
+    }
+
+    /** Restores the statistics that a shared definition omits, in the order of the names. */
+    private static String withStatistics(String shared, List<Metric> family) {
+        String statistics = family.stream()
+                .flatMap(metric -> STATISTIC.matcher(metric.definition()).results())
+                .map(match -> match.group(1).toLowerCase(Locale.ROOT))
+                .collect(joining(", "));
+        return statistics.isEmpty() || !shared.startsWith("The ") ? shared : shared + " In order: " + statistics + ".";
     }
 
     /** Returns a metric's definition without its statistic, phase or kind of request. Metrics for which it is equal share a row. */
@@ -84,7 +99,7 @@ final class MetricTables {
                 .replaceFirst("^Like \\S+ for (reads|writes) only", "The statistic of latency for $1 only")
                 .replaceFirst("the phase \".*\"", "the named phase")
                 .replaceFirst("^Availability of \\S+ requests", "Availability of the named kind of request")
-                .replaceFirst("^(Mean|Median|Longest|\\S+ percentile of( the)?) (?!time in the named)", "The ");
+                .replaceFirst(STATISTIC.pattern(), "The ");
     }
 
     private static String names(Metric metric) {
